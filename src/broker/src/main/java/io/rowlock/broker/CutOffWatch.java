@@ -30,7 +30,7 @@ final class CutOffWatch {
 
     /** Call once. */
     void start() {
-        scheduler.schedule(INTERVAL, this::look);
+        scheduler.onNextBeat(INTERVAL, this::look);
     }
 
     private void look() {

@@ -57,7 +57,7 @@ final class ThreadWatch {
         if (!stopped) {
             lookedAtNanos = clock.monotonicNanos();
             watched.forEach(Watched::ask);
-            scheduler.schedule(INTERVAL, this::look);
+            scheduler.onNextBeat(INTERVAL, this::look);
         }
     }
 

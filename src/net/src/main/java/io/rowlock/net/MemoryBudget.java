@@ -1,6 +1,8 @@
 package io.rowlock.net;
 
 import java.util.ArrayDeque;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -28,6 +30,7 @@ public final class MemoryBudget {
     private final long limit;
     private final AtomicLong used = new AtomicLong();
     private final ArrayDeque<Claim> line = new ArrayDeque<>();
+    private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private boolean overdrawn;
     private volatile int waiting;
 
@@ -74,6 +77,18 @@ public final class MemoryBudget {
         line.add(claim);
         waiting = line.size();
         grant();
+        if (waiting > 0) {
+            watchers.forEach(Runnable::run);
+        }
+    }
+
+    /** Has {@code watcher} called whenever somebody has to wait: on any thread and under this budget's lock, so it must be quick. */
+    void watch(Runnable watcher) {
+        watchers.add(watcher);
+    }
+
+    void unwatch(Runnable watcher) {
+        watchers.remove(watcher);
     }
 
     /** Leaves the line. Returns false if the claim was granted, or is about to hear that it was. */

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class TcpServer {
     /** Vert.x lets servers share a port of the system's choice under a number: one for each that asks. */
     private static final AtomicInteger SHARED_PORTS = new AtomicInteger();
-    /** How often to look whether connections wait for memory. */
+    /** While connections wait for memory, the others are asked so often for what they do not use. */
     private static final long MEMORY_MS = 500;
 
     private final VertxInternal vertx;
@@ -46,8 +47,8 @@ public final class TcpServer {
     private volatile int port;
 
     private volatile boolean stopping;
-    /** Of the timer for memory. */
-    private volatile long memoryTimer;
+    private final AtomicBoolean memoryTimerSet = new AtomicBoolean();
+    private final Runnable memoryWatcher = this::takeBackUnusedSoon;
 
     /**
      * Where to listen.
@@ -87,6 +88,7 @@ public final class TcpServer {
                 ? SocketAddress.sharedRandomPort(SHARED_PORTS.incrementAndGet(), settings.host())
                 : SocketAddress.inetSocketAddress(settings.port(), settings.host());
         CompletableFuture<Integer> started = new CompletableFuture<>();
+        shared.budget().watch(memoryWatcher);
         List<Future<NetServer>> all = new ArrayList<>();
         for (int i = 0; i < settings.eventLoops(); i++) {
             all.add(listen(address));
@@ -95,7 +97,6 @@ public final class TcpServer {
             if (result.succeeded()) {
                 port = all.get(0).result().actualPort();
                 InProcessListeners.add(settings.host(), port, this);
-                memoryTimer = vertx.setPeriodic(MEMORY_MS, any -> takeBackUnused());
                 started.complete(port);
             } else {
                 ListenException refused = new ListenException(settings.host(), settings.port(), result.cause());
@@ -176,8 +177,16 @@ public final class TcpServer {
         }
     }
 
+    private void takeBackUnusedSoon() {
+        if (memoryTimerSet.compareAndSet(false, true)) {
+            vertx.setTimer(MEMORY_MS, any -> takeBackUnused());
+        }
+    }
+
     private void takeBackUnused() {
-        if (shared.budget().waiting() > 0) {
+        memoryTimerSet.set(false);
+        if (!stopping && shared.budget().waiting() > 0) {
+            takeBackUnusedSoon();
             connections.forEach(connection -> connection.loop().execute(connection::takeBackUnused));
         }
     }
@@ -199,7 +208,6 @@ public final class TcpServer {
     public CompletionStage<Void> stop(Duration limit) {
         stopping = true;
         InProcessListeners.remove(settings.host(), port, this);
-        vertx.cancelTimer(memoryTimer);
         for (ServerConnection connection : connections) {
             connection.loop().execute(connection::drain);
         }
@@ -215,6 +223,7 @@ public final class TcpServer {
     }
 
     private CompletionStage<Void> closeServers() {
+        shared.budget().unwatch(memoryWatcher);
         List<Future<Void>> closing = new ArrayList<>();
         synchronized (servers) {
             servers.forEach(server -> closing.add(server.close()));

@@ -11,6 +11,15 @@ public interface Scheduler {
      */
     Timer schedule(Duration delay, Runnable task);
 
+    /**
+     * Runs {@code task} once, after {@code period} (positive) or sooner: for what looks at something again and again, and asks for this each
+     * time. It then runs once in each period, together with all others whose periods divide or are multiples of it, so that a process at
+     * rest is woken once for all of them.
+     */
+    default Timer onNextBeat(Duration period, Runnable task) {
+        return schedule(period, task);
+    }
+
     /** A task that has not run yet. */
     interface Timer {
 

@@ -31,6 +31,16 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
         return () -> future.cancel(false);
     }
 
+    @Override
+    public Timer onNextBeat(Duration period, Runnable task) {
+        return schedule(untilNextBeat(period, System.nanoTime()), task);
+    }
+
+    /** Above zero, and {@code period} at most. */
+    static Duration untilNextBeat(Duration period, long nowNanos) {
+        return period.minusNanos(Math.floorMod(nowNanos, period.toNanos()));
+    }
+
     private void runGuarded(Runnable task) {
         try {
             task.run();

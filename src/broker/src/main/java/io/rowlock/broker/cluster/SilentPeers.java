@@ -86,7 +86,7 @@ public final class SilentPeers {
 
     /** Begins to look. Call once. */
     void start() {
-        scheduler.schedule(INTERVAL, this::next);
+        scheduler.onNextBeat(INTERVAL, this::next);
     }
 
     /** Says nothing more. */

@@ -13,7 +13,7 @@ public interface CoordinatorCluster {
 
     /**
      * Whether others may have taken this node's slots without its knowledge, because it alone cannot reach the store. Not where
-     * nobody can, since nobody takes anything then.
+     * nobody can, since nobody takes anything then. Any thread asks this.
      */
     boolean isCutOff();
 

@@ -28,6 +28,9 @@ final class SlotKeeper {
     /** Between two looks, unless the node is alone and has all slots. */
     static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
+    /** Between two looks whether the node is cut off, which takes seconds to tell. */
+    private static final Duration CUT_OFF_LOOKS = Duration.ofMillis(500);
+
     /** How long a stop waits until its slots are given back. */
     private static final Duration RELEASE_MAX = Duration.ofSeconds(2);
 
@@ -89,13 +92,13 @@ final class SlotKeeper {
             cluster = nodes;
             toAcquire = true;
             next();
-            watch(nodes);
+            line.whenever(CUT_OFF_LOOKS, nodes::isCutOff, () -> giveUpIfCutOff(nodes));
         });
         return settled;
     }
 
     /** Does not wait for the store, which may say nothing for long: that is when others take what is the node's. */
-    private void watch(CoordinatorCluster nodes) {
+    private void giveUpIfCutOff(CoordinatorCluster nodes) {
         if (!held.isEmpty() && nodes.isCutOff()) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -104,7 +107,6 @@ final class SlotKeeper {
             // A node that had all of them and was alone did not look any more.
             look();
         }
-        line.after(LOOK_AGAIN, () -> watch(nodes));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,18 @@ final class SlotLine {
     /** As {@link #run}, later. */
     void after(Duration delay, Runnable task) {
         scheduler.schedule(delay, () -> run(task));
+    }
+
+    /** Runs {@code task} on the owner in each {@code period} in which {@code due} holds, until this is closed; {@code due} is asked on any thread. */
+    void whenever(Duration period, BooleanSupplier due, Runnable task) {
+        if (!closed) {
+            scheduler.onNextBeat(period, () -> {
+                whenever(period, due, task);
+                if (due.getAsBoolean()) {
+                    run(task);
+                }
+            });
+        }
     }
 
     /** Runs {@code task} on the owner, which may be gone once this is closed. Any thread. */

@@ -22,6 +22,14 @@ public final class DiskReserve {
 
     static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
 
+    /** After so many looks with no append between them, and plenty of room, they come only once in {@link #REST_INTERVAL}. */
+    static final int LOOKS_TO_REST = 20;
+
+    static final Duration REST_INTERVAL = Duration.ofSeconds(2);
+
+    /** Above the reserve: more than others who write to the disk are likely to take between two looks at rest. */
+    static final long PLENTY_BYTES = 4L << 30;
+
     private static final System.Logger LOG = System.getLogger(DiskReserve.class.getName());
 
     /** Produce comes back only when there is this much more than the reserve, so that it does not come and go. */
@@ -54,6 +62,8 @@ public final class DiskReserve {
     private volatile boolean isShort;
     private volatile String refusal = "";
     private volatile boolean stopped;
+    private volatile int quietLooks;
+    private long admittedAtLastLook;
     private boolean unknown;
 
     /**
@@ -103,7 +113,7 @@ public final class DiskReserve {
     boolean admits(long bytes) {
         long total = admittedBytes.addAndGet(bytes);
         if (total <= limit) {
-            if (total > lookAgain) {
+            if (total > lookAgain || quietLooks == LOOKS_TO_REST) {
                 lookSoon();
             }
             return true;
@@ -138,7 +148,7 @@ public final class DiskReserve {
     }
 
     private void lookLater() {
-        scheduler.schedule(LOOK_INTERVAL, () -> {
+        scheduler.onNextBeat(quietLooks < LOOKS_TO_REST ? LOOK_INTERVAL : REST_INTERVAL, () -> {
             if (!stopped) {
                 watcher.execute(() -> {
                     look();
@@ -177,6 +187,10 @@ public final class DiskReserve {
         unknown = false;
         freeBytes = free;
         long room = free - reserveBytes;
+        long admitted = admittedBytes.get();
+        boolean quiet = admitted == admittedAtLastLook && room >= PLENTY_BYTES;
+        quietLooks = quiet ? Math.min(quietLooks + 1, LOOKS_TO_REST) : 0;
+        admittedAtLastLook = admitted;
         boolean nowShort = isShort ? room < margin() : room < Math.max(1, wanted);
         refusal = nowShort ? describe(free) : "the disk of the node has no room for as many bytes";
         limit = nowShort ? Long.MIN_VALUE : settled + Math.min(room, Long.MAX_VALUE / 2);

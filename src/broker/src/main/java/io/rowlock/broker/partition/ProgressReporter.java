@@ -48,7 +48,7 @@ public final class ProgressReporter {
     }
 
     public void start() {
-        scheduler.schedule(INTERVAL, this::round);
+        scheduler.onNextBeat(INTERVAL, this::round);
     }
 
     /** Starts no further round; what changed since the last one is still reported, but not waited for. */

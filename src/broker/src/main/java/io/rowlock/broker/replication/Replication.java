@@ -50,7 +50,7 @@ public final class Replication {
 
     /** Call once. */
     public void start() {
-        world.scheduler().schedule(DOUBT_INTERVAL, this::askInDoubt);
+        world.scheduler().onNextBeat(DOUBT_INTERVAL, this::askInDoubt);
     }
 
     private void askInDoubt() {

@@ -79,6 +79,42 @@ class DiskReserveTest {
         assertThat(reserve.admits(1)).isFalse();
     }
 
+    @Test
+    void aDiskWithPlentyOfRoomIsLookedAtRarelyUntilSomethingIsAppended() {
+        rest(RESERVE + DiskReserve.PLENTY_BYTES);
+        disk.setCapacity(RESERVE);
+        lookAgain();
+        assertThat(reserve.shortage()).isNull();
+        assertThat(reserve.admits(1)).isTrue();
+        looks.remove().run();
+        assertThat(reserve.shortage()).isNotNull();
+    }
+
+    @Test
+    void aDiskAtRestIsStillLookedAt() {
+        rest(RESERVE + DiskReserve.PLENTY_BYTES);
+        disk.setCapacity(RESERVE);
+        scheduler.advance(DiskReserve.REST_INTERVAL);
+        looks.remove().run();
+        assertThat(reserve.shortage()).isNotNull();
+    }
+
+    @Test
+    void aDiskWithLessRoomIsLookedAtAsOftenAsEver() {
+        rest(RESERVE + DiskReserve.PLENTY_BYTES - 1);
+        disk.setCapacity(RESERVE);
+        lookAgain();
+        assertThat(reserve.shortage()).isNotNull();
+    }
+
+    private void rest(long capacity) {
+        disk.setCapacity(capacity);
+        reserve.start();
+        for (int look = 1; look < DiskReserve.LOOKS_TO_REST; look++) {
+            lookAgain();
+        }
+    }
+
     private void write(int bytes) throws IOException {
         try (DiskFile file = disk.openOrCreate(Path.of("/other"))) {
             file.write(file.size(), ByteBuffer.allocate(bytes));
