@@ -26,6 +26,9 @@ public final class ClusterMetadata {
 
     private static final System.Logger LOG = System.getLogger(ClusterMetadata.class.getName());
 
+    /** While every change is announced, a poll is only for an announcement that was lost: so many intervals lie between two. */
+    static final int INTERVALS_WHILE_ANNOUNCED = 20;
+
     private final MetadataStore store;
     private final Scheduler scheduler;
     private final Duration pollInterval;
@@ -42,7 +45,12 @@ public final class ClusterMetadata {
     /** Of the image that all listeners have heard of: behind {@link #image}, which they may look at, while they are told. */
     private volatile long told = MetadataImage.EMPTY.version();
 
+    private volatile boolean announced;
+    private volatile boolean failing;
     private volatile boolean closed;
+
+    /** Counts the timers for the next poll, of which only the latest does anything. */
+    private final AtomicInteger timers = new AtomicInteger();
 
     /** @param pollInterval between two questions when nothing hints at a change */
     public ClusterMetadata(MetadataStore store, Clock clock, Scheduler scheduler, Duration pollInterval) {
@@ -102,11 +110,32 @@ public final class ClusterMetadata {
         poll();
     }
 
+    /**
+     * Says whether from now on somebody calls {@link #refresh} for every change, whoever makes it; polls are rare then. Asks the store at
+     * once if that is news, for what nobody announced. After {@link #start}, and by one thread at a time.
+     */
+    public void changesAreAnnounced(boolean all) {
+        if (announced != all) {
+            announced = all;
+            tick();
+        }
+    }
+
     private void tick() {
         if (!closed) {
-            scheduler.schedule(pollInterval, this::tick);
+            setTimer();
             poll();
         }
+    }
+
+    private void setTimer() {
+        int mine = timers.incrementAndGet();
+        Duration period = announced && !failing ? pollInterval.multipliedBy(INTERVALS_WHILE_ANNOUNCED) : pollInterval;
+        scheduler.onNextBeat(period, () -> {
+            if (mine == timers.get()) {
+                tick();
+            }
+        });
     }
 
     /** Asks now, or once more after the question under way, whose answer may be older than what was hinted at. */
@@ -125,10 +154,15 @@ public final class ClusterMetadata {
         Questions.ask(() -> store.changesSince(image.version()))
                 .thenAccept(this::accept)
                 .whenComplete((accepted, failure) -> {
+                    failing = failure != null;
                     if (failure != null) {
                         outage.failed(failure);
                         // Whoever asked meanwhile waits for the next tick: an outage must not become a busy loop.
                         wanted.set(0);
+                        if (announced) {
+                            // What was announced is not announced again.
+                            setTimer();
+                        }
                         return;
                     }
                     if (wanted.addAndGet(-covered) != 0) {

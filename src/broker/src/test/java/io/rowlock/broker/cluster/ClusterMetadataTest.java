@@ -73,9 +73,39 @@ class ClusterMetadataTest {
     @Test
     void pollsWhereNobodyHints() {
         metadata.start();
+        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(10);
+    }
+
+    @Test
+    void pollsRarelyForAsLongAsChangesAreAnnounced() {
+        Duration rare = POLL.multipliedBy(ClusterMetadata.INTERVALS_WHILE_ANNOUNCED);
+        metadata.start();
+        assertThat(questionsWhile(() -> metadata.changesAreAnnounced(true)))
+                .as("for what changed before anybody listened")
+                .isEqualTo(1);
+        assertThat(questionsWhile(() -> time.advance(rare.multipliedBy(3)))).isEqualTo(3);
+        assertThat(questionsWhile(() -> metadata.changesAreAnnounced(false))).isEqualTo(1);
+        assertThat(questionsWhile(() -> time.advance(rare))).isEqualTo(ClusterMetadata.INTERVALS_WHILE_ANNOUNCED);
+    }
+
+    @Test
+    void anAnnouncedChangeThatCouldNotBeReadIsAskedForAgainSoon() {
+        register();
+        metadata.start();
+        metadata.changesAreAnnounced(true);
+        store.cut();
+        create("a");
+        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(3)))).isEqualTo(3);
+        store.heal();
+        time.advance(POLL);
+        assertThat(metadata.image().topic("a")).isNotNull();
+        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(1);
+    }
+
+    private int questionsWhile(Runnable something) {
         int before = store.questions;
-        time.advance(POLL.multipliedBy(10));
-        assertThat(store.questions - before).isEqualTo(10);
+        something.run();
+        return store.questions - before;
     }
 
     @Test

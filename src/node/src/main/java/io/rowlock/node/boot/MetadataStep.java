@@ -2,6 +2,8 @@ package io.rowlock.node.boot;
 
 import io.rowlock.broker.cluster.ClusterMetadata;
 import io.rowlock.broker.cluster.MetadataUnavailableException;
+import io.rowlock.node.metadata.ChangeAnnouncements;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -11,11 +13,13 @@ final class MetadataStep implements Step {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final ClusterMetadata metadata;
+    private final ChangeAnnouncements announcements;
     private final LongSupplier version;
 
     /** @param version the version to wait for, asked when the step begins */
-    MetadataStep(ClusterMetadata metadata, LongSupplier version) {
+    MetadataStep(ClusterMetadata metadata, ChangeAnnouncements announcements, LongSupplier version) {
         this.metadata = metadata;
+        this.announcements = announcements;
         this.version = version;
     }
 
@@ -37,10 +41,12 @@ final class MetadataStep implements Step {
                             + " See to PostgreSQL, and start the node again.",
                     e);
         }
+        announcements.start();
     }
 
     @Override
-    public void stop() {
+    public void stop() throws SQLException, InterruptedException {
         metadata.close();
+        announcements.close();
     }
 }

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.Membership;
 import io.rowlock.broker.cluster.SeenHistory;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.group.PostgresGroupStore;
+import io.rowlock.node.metadata.ChangeAnnouncements;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemScheduler;
@@ -35,6 +36,7 @@ public class RowlockApplication implements QuarkusApplication {
     private final AgroalDataSource dataSource;
     private final AgroalDataSource leaseSource;
     private final AgroalDataSource coordinatorSource;
+    private final AgroalDataSource announcementSource;
     private final Flyway flyway;
     private final PostgresMetadataStore store;
     private final PostgresGroupStore groupStore;
@@ -46,6 +48,7 @@ public class RowlockApplication implements QuarkusApplication {
             AgroalDataSource dataSource,
             @DataSource("lease") AgroalDataSource leaseSource,
             @DataSource("coordinator") AgroalDataSource coordinatorSource,
+            @DataSource("announcements") AgroalDataSource announcementSource,
             Flyway flyway,
             PostgresMetadataStore store,
             PostgresGroupStore groupStore,
@@ -55,6 +58,7 @@ public class RowlockApplication implements QuarkusApplication {
         this.dataSource = dataSource;
         this.leaseSource = leaseSource;
         this.coordinatorSource = coordinatorSource;
+        this.announcementSource = announcementSource;
         this.flyway = flyway;
         this.store = store;
         this.groupStore = groupStore;
@@ -110,7 +114,9 @@ public class RowlockApplication implements QuarkusApplication {
                 new SchemaMigration(dataSource, flyway)));
         steps.add(membership);
         steps.add(new MetadataStep(
-                metadata, () -> membership.membership().registered().version()));
+                metadata,
+                new ChangeAnnouncements(announcementSource, scheduler, metadata),
+                () -> membership.membership().registered().version()));
         steps.add(new EngineStep(
                 engine,
                 () -> new Engine.Context(

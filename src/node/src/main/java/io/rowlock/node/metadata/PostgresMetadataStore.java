@@ -50,7 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The cluster's metadata in PostgreSQL. Leases have a thread and a connection of their own, so that no slow query can
- * make one lapse. Hints come from the changes of this node alone; other nodes' are found by polling.
+ * make one lapse. Hints come from the changes of this node alone; of other nodes' {@link ChangeAnnouncements} tells.
  */
 @Singleton
 public class PostgresMetadataStore implements MetadataStore, LeadershipStore {

@@ -1,0 +1,97 @@
+package io.rowlock.node.metadata;
+
+import io.rowlock.broker.cluster.ClusterMetadata;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.WorkerPool;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.jdbc.PgConnection;
+
+/**
+ * Tells a node's copy of the metadata at once of every change that anybody commits, by {@code LISTEN} on a connection and a thread of its own.
+ * Nothing rests on it but time: while it does not listen, the copy polls as if there were no announcements. Thread-safe.
+ */
+public final class ChangeAnnouncements implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(ChangeAnnouncements.class.getName());
+
+    /** After so long without a word the connection has to show that it lives: one that was cut somewhere says nothing either. */
+    private static final int SILENCE_MILLIS = 10_000;
+
+    private static final int ANSWER_SECONDS = 3;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final DataSource source;
+    private final Scheduler scheduler;
+    private final ClusterMetadata metadata;
+    private final WorkerPool thread = new WorkerPool(
+            "metadata-announcements", 1, thrown -> LOG.log(System.Logger.Level.ERROR, "Listening failed", thrown));
+
+    // Guarded by this.
+    private @Nullable Connection listening;
+    private boolean closed;
+
+    /** @param source of connections that end when they are closed: one that listens is of no use to others */
+    public ChangeAnnouncements(DataSource source, Scheduler scheduler, ClusterMetadata metadata) {
+        this.source = source;
+        this.scheduler = scheduler;
+        this.metadata = metadata;
+    }
+
+    /** Begins to listen, and does so anew whenever the connection is lost. Call once; does not block. */
+    public synchronized void start() {
+        if (!closed) {
+            thread.execute(this::listen);
+        }
+    }
+
+    private void listen() {
+        try (Connection connection = source.getConnection()) {
+            PgConnection driver = connection.unwrap(PgConnection.class);
+            if (adopt(driver)) {
+                hear(driver);
+            }
+        } catch (SQLException e) {
+            // If PostgreSQL is away, the polls say so.
+            LOG.log(System.Logger.Level.DEBUG, "Hears no announcements of changes: {0}", e.getMessage());
+        } finally {
+            metadata.changesAreAnnounced(false);
+            scheduler.schedule(PAUSE, this::start);
+        }
+    }
+
+    private synchronized boolean adopt(Connection connection) {
+        listening = connection;
+        return !closed;
+    }
+
+    private void hear(PgConnection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("LISTEN rowlock_change");
+        }
+        metadata.changesAreAnnounced(true);
+        while (true) {
+            if (connection.getNotifications(SILENCE_MILLIS).length > 0) {
+                metadata.refresh();
+            } else if (!connection.isValid(ANSWER_SECONDS)) {
+                throw new SQLException("PostgreSQL does not answer");
+            }
+        }
+    }
+
+    /** Ends connection and thread; waits for a connection that is just being made. */
+    @Override
+    public void close() throws SQLException, InterruptedException {
+        synchronized (this) {
+            closed = true;
+            if (listening != null) {
+                listening.abort(Runnable::run);
+            }
+        }
+        thread.close();
+    }
+}

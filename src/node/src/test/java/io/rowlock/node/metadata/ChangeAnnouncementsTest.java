@@ -1,0 +1,107 @@
+package io.rowlock.node.metadata;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.agroal.DataSource;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.ClusterMetadata;
+import io.rowlock.broker.cluster.MetadataStore;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemScheduler;
+import jakarta.inject.Inject;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A node that does not poll within a test's time, and so knows of another's changes only what PostgreSQL announces. */
+@QuarkusTest
+@QuarkusTestResource(PostgresResource.class)
+@Timeout(120)
+class ChangeAnnouncementsTest {
+
+    private static final String LISTENERS =
+            " FROM pg_stat_activity WHERE application_name = 'rowlock-announcements' AND datname = current_database()";
+
+    private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+    private final SystemScheduler scheduler = new SystemScheduler("test-scheduler", uncaught::add);
+    private final AgroalDataSource dataSource;
+    private final MetadataStore other;
+    private final PostgresMetadataStore own;
+    private final ClusterMetadata metadata;
+    private final ChangeAnnouncements announcements;
+
+    @Inject
+    ChangeAnnouncementsTest(
+            AgroalDataSource dataSource,
+            @DataSource("lease") AgroalDataSource leaseSource,
+            @DataSource("announcements") AgroalDataSource announcementSource,
+            PostgresMetadataStore other,
+            MetadataAdministration administration) {
+        this.dataSource = dataSource;
+        this.other = other;
+        this.own = new PostgresMetadataStore(dataSource, leaseSource, administration);
+        this.metadata = new ClusterMetadata(own, new SystemClock(), scheduler, Duration.ofDays(365));
+        this.announcements = new ChangeAnnouncements(announcementSource, scheduler, metadata);
+    }
+
+    @BeforeEach
+    void listen() throws Exception {
+        TestDatabase.empty(dataSource);
+        metadata.start();
+        announcements.start();
+        changeAndHear();
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        metadata.close();
+        announcements.close();
+        own.close();
+        scheduler.close();
+        assertThat(uncaught).isEmpty();
+    }
+
+    @Test
+    void everyChangeOfAnotherNodeIsHeard() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            changeAndHear();
+        }
+    }
+
+    @Test
+    void whatChangedWhileTheConnectionWasLostIsHeardAndSoIsWhatFollows() throws Exception {
+        assertThat(number("SELECT count(pg_terminate_backend(pid, 60000))" + LISTENERS))
+                .isPositive();
+        for (int i = 0; i < 5; i++) {
+            changeAndHear();
+        }
+    }
+
+    @Test
+    void noConnectionIsLeftBehind() throws Exception {
+        announcements.close();
+        while (number("SELECT count(*)" + LISTENERS) > 0) {
+            Thread.sleep(10);
+        }
+    }
+
+    private void changeAndHear() throws Exception {
+        other.allocateProducerIds(1).toCompletableFuture().get();
+        long version = number("SELECT metadata_version FROM rowlock.cluster");
+        // Not awaitVersion, which would ask by itself.
+        while (metadata.image().version() < version) {
+            Thread.sleep(1);
+        }
+    }
+
+    private long number(String query) throws SQLException {
+        return Long.parseLong(TestDatabase.ask(dataSource, query));
+    }
+}
