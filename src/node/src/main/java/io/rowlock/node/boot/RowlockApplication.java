@@ -130,6 +130,7 @@ public class RowlockApplication implements QuarkusApplication {
                         store,
                         groupStore,
                         metadata)));
+        steps.add(new NativeHeapStep(scheduler));
         steps.add(new ReadyStep(membership.membership()));
         return steps;
     }

@@ -1,0 +1,77 @@
+package io.rowlock.node.boot;
+
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.WorkerPool;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+/**
+ * Gives back to the system, from time to time, what the JVM has freed outside its heap. Its compilers take tens of megabytes for a moment,
+ * which the C library would keep for good. As {@code -XX:TrimNativeHeapInterval}, which a jar cannot ask for.
+ */
+final class NativeHeapStep implements Step {
+
+    private static final System.Logger LOG = System.getLogger(NativeHeapStep.class.getName());
+
+    /** By then the compilers are done with the start, and the JVM has let go of what they took. */
+    private static final Duration FIRST = Duration.ofSeconds(15);
+
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private final Scheduler scheduler;
+
+    /** It takes milliseconds, for which no timer is to wait. */
+    private final WorkerPool thread = new WorkerPool(
+            "rowlock-trim", 1, thrown -> LOG.log(System.Logger.Level.WARNING, "Cannot give memory back", thrown));
+
+    /** Guarded by this. */
+    private boolean stopped;
+
+    NativeHeapStep(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public String name() {
+        return "native heap";
+    }
+
+    @Override
+    public void start() {
+        scheduler.schedule(FIRST, this::due);
+    }
+
+    private synchronized void due() {
+        if (!stopped) {
+            thread.execute(() -> {
+                if (trim()) {
+                    scheduler.schedule(INTERVAL, this::due);
+                }
+            });
+        }
+    }
+
+    /** Returns false where the JVM has no such command: before 17.0.9, and in a native executable. */
+    static boolean trim() {
+        try {
+            ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
+            Object outcome = ManagementFactory.getPlatformMBeanServer()
+                    .invoke(commands, "systemTrimNativeHeap", new Object[0], new String[0]);
+            LOG.log(System.Logger.Level.DEBUG, "{0}", outcome);
+            return true;
+        } catch (JMException e) {
+            LOG.log(System.Logger.Level.DEBUG, "This JVM cannot give memory back: {0}", e);
+            return false;
+        }
+    }
+
+    @Override
+    public void stop() throws InterruptedException {
+        synchronized (this) {
+            stopped = true;
+        }
+        thread.close();
+    }
+}
