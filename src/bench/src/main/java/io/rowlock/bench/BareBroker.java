@@ -11,6 +11,7 @@ import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.protocol.message.DeleteTopicsResponse;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
+import io.rowlock.protocol.message.FindCoordinatorResponse;
 import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.ListOffsetsRequest;
 import io.rowlock.protocol.message.ListOffsetsResponse;
@@ -20,6 +21,8 @@ import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.rowlock.protocol.message.OffsetCommitRequest;
+import io.rowlock.protocol.message.OffsetCommitResponse;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The floor under every broker's cost: just enough of one for stock clients to write to a {@link BareConnection} and read from it. It has
@@ -57,12 +61,18 @@ public final class BareBroker {
             5,
             ApiKey.FETCH,
             11,
+            ApiKey.FIND_COORDINATOR,
+            2,
+            ApiKey.OFFSET_COMMIT,
+            7,
             ApiKey.PRODUCE,
             11);
 
     private final List<InetSocketAddress> nodes;
     private final Path directory;
     private final Map<String, List<BareLog>> topics = new ConcurrentHashMap<>();
+    /** Guarded by this. */
+    private @Nullable BareCommits commits;
 
     private BareBroker(List<InetSocketAddress> nodes, Path directory) {
         this.nodes = nodes;
@@ -94,7 +104,7 @@ public final class BareBroker {
         return requireNonNull(topics.get(topic), topic).get(partition);
     }
 
-    /** To all but Produce, about one topic at a time; consumers read its first partition. */
+    /** To all but Produce, about one topic at a time; consumers read its first partition, and commit for one. */
     ApiMessage answer(ApiKey api, ApiMessage request) throws IOException, InterruptedException {
         return switch (api) {
             case API_VERSIONS -> versions();
@@ -107,6 +117,13 @@ public final class BareBroker {
             case LIST_OFFSETS ->
                 beginning(((ListOffsetsRequest) request).topics().get(0).name());
             case FETCH -> fetch((FetchRequest) request);
+            case FIND_COORDINATOR ->
+                new FindCoordinatorResponse()
+                        .setNodeId(0)
+                        .setHost(HOST.getHostAddress())
+                        .setPort(nodes.get(0).getPort());
+            case OFFSET_COMMIT ->
+                commit(((OffsetCommitRequest) request).topics().get(0));
             default -> throw new IOException(api + " was not offered");
         };
     }
@@ -158,6 +175,19 @@ public final class BareBroker {
                 .setResponses(List.of(new FetchResponse.FetchableTopicResponse()
                         .setTopic(topic.topic())
                         .setPartitions(List.of(read))));
+    }
+
+    private synchronized ApiMessage commit(OffsetCommitRequest.OffsetCommitRequestTopic topic) {
+        if (commits == null) {
+            commits = BareCommits.byProperties();
+        }
+        var partition = topic.partitions().get(0);
+        commits.commit(partition.committedOffset());
+        return new OffsetCommitResponse()
+                .setTopics(List.of(new OffsetCommitResponse.OffsetCommitResponseTopic()
+                        .setName(topic.name())
+                        .setPartitions(List.of(new OffsetCommitResponse.OffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())))));
     }
 
     private ApiMessage create(CreateTopicsRequest.CreatableTopic topic) throws IOException {

@@ -1,12 +1,15 @@
 package io.rowlock.bench;
 
+import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link BareBroker} as a child process. */
 final class BareProcess extends ServerProcess {
@@ -14,14 +17,29 @@ final class BareProcess extends ServerProcess {
     private final int place;
     private final List<String> jvmOptions;
     private final boolean syncs;
+    private final @Nullable PostgresAccess postgres;
 
-    /** @param ports of all nodes, among which this one has {@code place} */
-    BareProcess(Path home, List<Integer> ports, int place, List<String> jvmOptions, boolean syncs) {
+    /**
+     * @param ports of all nodes, among which this one has {@code place}
+     * @param postgres for commits; null where there are none
+     */
+    BareProcess(
+            Path home,
+            List<Integer> ports,
+            int place,
+            List<String> jvmOptions,
+            boolean syncs,
+            @Nullable PostgresAccess postgres) {
         super(home);
         this.ports = ports;
         this.place = place;
         this.jvmOptions = jvmOptions;
         this.syncs = syncs;
+        this.postgres = postgres;
+    }
+
+    Optional<PostgresAccess> postgres() {
+        return Optional.ofNullable(postgres);
     }
 
     @Override
@@ -32,6 +50,7 @@ final class BareProcess extends ServerProcess {
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> command = new ArrayList<>(List.of(java(), "-cp", classPath));
         command.addAll(jvmOptions);
+        postgres().map(BareCommits::properties).ifPresent(command::addAll);
         command.add(BareBroker.class.getName());
         command.addAll(List.of(dataDirectory().toString(), Boolean.toString(syncs), Integer.toString(place)));
         ports.forEach(port -> command.add(port.toString()));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.openjdk.jmh.Main;
 
-/** The entry: what is measured is the first word of the command line, records where it is none of these. */
+/** The entry: what is measured is the first word of the command line, the cases where it is none of these. */
 public final class Bench {
     private Bench() {}
 
@@ -13,14 +13,12 @@ public final class Bench {
         String[] rest = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
         try {
             switch (what) {
-                case "commits" -> CommitsSideBySide.run(rest);
                 case "commit-table-size" -> CommitTableSize.run(rest);
                 case "compact" -> CompactLog.run(rest);
                 case "failover" -> FailoverTimes.run(rest);
                 case "groups" -> GroupsAtRest.run(rest);
                 case "partitions" -> PartitionsAtScale.run(rest);
                 case "pieces" -> Main.main(rest);
-                case "start" -> StartTimes.run(rest);
                 case "sync" -> SyncStrategies.run(rest);
                 case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
@@ -35,13 +33,11 @@ public final class Bench {
         return String.join(
                 "\n",
                 Options.USAGE,
-                CommitsSideBySide.USAGE,
                 CommitTableSize.USAGE,
                 GroupsAtRest.USAGE,
                 FailoverTimes.USAGE,
                 PartitionsAtScale.USAGE,
                 Pieces.USAGE,
-                StartTimes.USAGE,
                 SyncStrategies.USAGE,
                 CompactLog.USAGE);
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param nodes of each contender; with several, partitions have three replicas of which two must have a record
  * @param synced when they acknowledge
  * @param work of one run
- * @param floor whether a {@link BareBroker} takes its turns as well, and Rowlock is profiled
+ * @param floor whether a {@link BareBroker} takes its turns as well
  */
 record BenchCase(String name, int nodes, Synced synced, Work work, boolean floor) {
     private static final int KIB = 1_024;
@@ -22,7 +22,7 @@ record BenchCase(String name, int nodes, Synced synced, Work work, boolean floor
             produce("produce-1k", KIB, 1, 1_000_000, Synced.NEITHER).withFloor(),
             produce("synced-against-unsynced", KIB, 1, 1_000_000, Synced.ROWLOCK)
                     .withFloor(),
-            produce("synced-against-synced", KIB, 1, 200_000, Synced.BOTH).withFloor(),
+            produce("synced-against-synced", KIB, 1, 500_000, Synced.BOTH).withFloor(),
             produce("produce-1k-12", KIB, 12, 1_000_000, Synced.NEITHER),
             produce("produce-1k-12-synced", KIB, 12, 1_000_000, Synced.ROWLOCK).withFloor(),
             produce("produce-1k-12-both-synced", KIB, 12, 200_000, Synced.BOTH),
@@ -60,7 +60,19 @@ record BenchCase(String name, int nodes, Synced synced, Work work, boolean floor
                     "connection-memory",
                     Synced.ROWLOCK,
                     new MemoryOfEach("connection", 1_000, MemoryOfEach::connections)),
-            single("idle", Synced.ROWLOCK, new Idle()).withFloor());
+            single("commit-1", Synced.ROWLOCK, new Commits(1, 20_000)).withFloor(),
+            single("commit-64", Synced.ROWLOCK, new Commits(64, 3_000)),
+            single("start", Synced.ROWLOCK, new Start(1_000)),
+            single("idle", Synced.ROWLOCK, new Idle(Launch.GROWING_HEAP)).withFloor(),
+            single("idle-whole-heap", Synced.ROWLOCK, new Idle(Launch.SAME_HEAP)));
+
+    /** @throws UsageException if there is none */
+    static BenchCase named(String name) {
+        return ALL.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UsageException("unknown case " + name));
+    }
 
     private static BenchCase produce(String name, int recordBytes, int partitions, int records, Synced synced) {
         return single(name, synced, new Produce(recordBytes, partitions, records, "none"));
@@ -88,7 +100,18 @@ record BenchCase(String name, int nodes, Synced synced, Work work, boolean floor
     private List<Object> setup() {
         return work.needsFreshBrokers()
                 ? List.of(name)
-                : List.of(nodes, synced, work.jvmOptions(), Contender.kafkaBears(work));
+                : List.of(
+                        nodes,
+                        synced,
+                        work.launch(),
+                        work.jvmOptions(),
+                        Contender.kafkaBears(work),
+                        work instanceof Commits);
+    }
+
+    /** Whether Rowlock has one more run, under the profiler. */
+    boolean isProfiled() {
+        return floor || work instanceof Commits;
     }
 
     /** What its profile is kept as. */

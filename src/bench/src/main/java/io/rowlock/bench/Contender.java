@@ -1,9 +1,11 @@
 package io.rowlock.bench;
 
 import io.rowlock.systemtest.process.FreePorts;
+import io.rowlock.systemtest.process.ImageJava;
 import io.rowlock.systemtest.process.KafkaCluster;
 import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
@@ -47,9 +49,6 @@ record Contender(
         Map<String, String> topicConfigs,
         Closing whole)
         implements AutoCloseable {
-    /** The same for both. The collector is the JVM's default. */
-    private static final List<String> JVM_OPTIONS = List.of("-Xms1g", "-Xmx1g");
-
     /** Kafka's minute would let more data pile up on its side than on Rowlock's, which deletes at once. */
     private static final Map<String, String> KAFKA_SETTINGS = Map.of("log.segment.delete.delay.ms", "1000");
 
@@ -61,6 +60,8 @@ record Contender(
 
     private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");
 
+    private static final String BARE = "bare loop";
+
     /** Ends all processes. */
     @FunctionalInterface
     interface Closing {
@@ -70,7 +71,10 @@ record Contender(
     static Contender rowlock(BenchCase each) {
         Map<String, String> settings =
                 each.synced() == Synced.NEITHER ? Map.of("rowlock.log.durability", "replicated") : Map.of();
-        List<String> jvmOptions = jvmOptions(each.work());
+        List<String> jvmOptions = jvmOptions(each.work().launch().heap(), each.work());
+        if (each.work().launch() == Launch.AS_IN_THE_IMAGE) {
+            return installed(freshHome(each.name() + "-rowlock"), jvmOptions);
+        }
         if (each.nodes() == 1) {
             return rowlock(each.name(), jvmOptions, settings);
         }
@@ -81,14 +85,45 @@ record Contender(
                 "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), TWO_IN_SYNC, cluster::close);
     }
 
+    private static Contender installed(Path home, List<String> jvmOptions) {
+        Path java = imageJava();
+        PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
+        return withPostgres(
+                "Rowlock", postgres, () -> InstalledNode.in(home.resolve("node"), java, jvmOptions, postgres.access()));
+    }
+
+    /** Starts one broker; {@code postgres} ends with it. */
+    private static Contender withPostgres(String name, PostgresServer postgres, Supplier<ServerProcess> broker) {
+        try {
+            ServerProcess server = broker.get();
+            server.start();
+            return new Contender(name, List.of(server), postgres::process, Map.of(), () -> {
+                server.close();
+                postgres.close();
+            });
+        } catch (RuntimeException e) {
+            postgres.close();
+            throw e;
+        }
+    }
+
+    private static Path imageJava() {
+        return ImageJava.home()
+                .orElseThrow(() -> new IllegalStateException(ImageJava.MISSING + ": install one for this case"));
+    }
+
     static Contender kafka(BenchCase each, String name) {
         if (!kafkaBears(each.work())) {
             return new Contender(name, List.of(), Optional::empty, Map.of(), () -> {});
         }
         Map<String, String> topicConfigs = each.synced() == Synced.BOTH ? Map.of("flush.messages", "1") : Map.of();
-        List<String> jvmOptions = jvmOptions(each.work());
+        List<String> jvmOptions = jvmOptions(Launch.KAFKA_HEAP, each.work());
         if (each.nodes() == 1) {
-            return kafka(each.name(), name, jvmOptions, topicConfigs);
+            KafkaProcess broker = KafkaProcess.in(freshHome(each.name() + "-" + name), jvmOptions, KAFKA_SETTINGS);
+            if (each.work().launch() == Launch.AS_IN_THE_IMAGE) {
+                broker.useJava(imageJava());
+            }
+            return started(name, broker, topicConfigs);
         }
         Map<String, String> all = new HashMap<>(topicConfigs);
         all.putAll(TWO_IN_SYNC);
@@ -105,25 +140,32 @@ record Contender(
     /** Syncs where Rowlock does. */
     static Contender bare(BenchCase each) {
         List<Integer> ports = FreePorts.take(each.nodes());
+        List<String> heap = each.work().launch().heap();
+        if (each.work() instanceof Commits) {
+            Path home = freshHome(each.name() + "-bare");
+            PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
+            return withPostgres(BARE, postgres, () -> new BareProcess(home, ports, 0, heap, false, postgres.access()));
+        }
         List<BareProcess> nodes = IntStream.range(0, each.nodes())
                 .mapToObj(place -> new BareProcess(
                         freshHome(each.name() + "-bare-" + place),
                         ports,
                         place,
-                        JVM_OPTIONS,
-                        each.synced() != Synced.NEITHER))
+                        heap,
+                        each.synced() != Synced.NEITHER,
+                        null))
                 .toList();
         nodes.forEach(BareProcess::launch);
         nodes.forEach(BareProcess::awaitServing);
-        return new Contender("bare loop", nodes, Optional::empty, Map.of(), () -> nodes.forEach(BareProcess::close));
+        return new Contender(BARE, nodes, Optional::empty, Map.of(), () -> nodes.forEach(BareProcess::close));
     }
 
-    private static List<String> jvmOptions(Work work) {
-        return Stream.concat(JVM_OPTIONS.stream(), work.jvmOptions().stream()).toList();
+    private static List<String> jvmOptions(List<String> heap, Work work) {
+        return Stream.concat(heap.stream(), work.jvmOptions().stream()).toList();
     }
 
     static Contender rowlock(String caseName, Map<String, String> settings) {
-        return rowlock(caseName, JVM_OPTIONS, settings);
+        return rowlock(caseName, Launch.SAME_HEAP.heap(), settings);
     }
 
     private static Contender rowlock(String caseName, List<String> jvmOptions, Map<String, String> settings) {
@@ -133,12 +175,11 @@ record Contender(
     }
 
     static Contender kafka(String caseName) {
-        return kafka(caseName, "Kafka", JVM_OPTIONS, Map.of());
+        return started(
+                "Kafka", KafkaProcess.in(freshHome(caseName + "-Kafka"), Launch.KAFKA_HEAP, KAFKA_SETTINGS), Map.of());
     }
 
-    private static Contender kafka(
-            String caseName, String name, List<String> jvmOptions, Map<String, String> topicConfigs) {
-        KafkaProcess broker = KafkaProcess.in(freshHome(caseName + "-" + name), jvmOptions, KAFKA_SETTINGS);
+    private static Contender started(String name, KafkaProcess broker, Map<String, String> topicConfigs) {
         broker.start();
         return new Contender(name, List.of(broker), Optional::empty, topicConfigs, broker::close);
     }
@@ -226,6 +267,9 @@ record Contender(
 
     /** The PostgreSQL of a single node. */
     Optional<PostgresAccess> postgres() {
+        if (server() instanceof BareProcess bare) {
+            return bare.postgres();
+        }
         return server() instanceof RowlockProcess node ? Optional.of(node.postgres()) : Optional.empty();
     }
 

@@ -51,16 +51,23 @@ record Curve(String name, String title, ToDoubleFunction<BenchCase> place, Doubl
         return number < 1_000 ? "%.0f".formatted(number) : "%.0fk".formatted(number / 1_000);
     }
 
-    /** What was measured along it, from left to right. */
+    /** What was measured along it, from left to right, and at one scale: longer runs cost less for each byte. */
     List<Plot.Point> points(FinishedRuns finished) {
-        return BenchCase.ALL.stream()
+        List<BenchCase> measured = BenchCase.ALL.stream()
                 .filter(each -> !Double.isNaN(place.applyAsDouble(each)))
                 .sorted(Comparator.comparingDouble(place))
                 .filter(each -> Pairs.largest(each.name(), finished).count() > 0)
+                .toList();
+        double scale = measured.stream()
+                .mapToDouble(each -> Pairs.largest(each.name(), finished).scale())
+                .min()
+                .orElse(1);
+        return measured.stream()
+                .filter(each -> Pairs.of(each.name(), scale, finished).count() > 0)
                 .map(each -> point(
                         place.applyAsDouble(each),
                         label.apply(place.applyAsDouble(each)),
-                        Pairs.largest(each.name(), finished).whole(),
+                        Pairs.of(each.name(), scale, finished).whole(),
                         0))
                 .toList();
     }

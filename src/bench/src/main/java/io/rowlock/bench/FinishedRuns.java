@@ -70,6 +70,13 @@ final class FinishedRuns {
         }
     }
 
+    /** Forgets the runs of a series that began with {@code first}; they are gone from the file when this returns. */
+    void forget(String series, double first) throws IOException {
+        if (lines.removeIf(line -> line.startsWith(series + "\t" + first + "\t")) && file != null) {
+            Files.write(file, lines);
+        }
+    }
+
     /** One more, which is in the file when this returns. */
     void add(String series, double... measured) {
         add(series + "\t" + DoubleStream.of(measured).mapToObj(Double::toString).collect(Collectors.joining("\t")));

@@ -3,17 +3,21 @@ package io.rowlock.bench;
 import java.util.List;
 
 /** A broker that nobody asks anything. */
-record Idle() implements Work {
+record Idle(Launch launch) implements Work {
+    static final String CPU = "broker CPU, %";
+    static final String MEMORY = "resident memory, MB";
+
     private static final double SECONDS = 30;
 
     @Override
     public String title() {
-        return "at rest";
+        return "at rest, "
+                + (launch == Launch.GROWING_HEAP ? "Rowlock's heap as large as it needs" : "both with the whole heap");
     }
 
     @Override
     public List<String> measures() {
-        return List.of("broker CPU, %", "resident memory, MB", "PostgreSQL CPU, %");
+        return List.of(CPU, MEMORY, "PostgreSQL CPU, %");
     }
 
     @Override

@@ -11,25 +11,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node as the image has it, without a container: the same class path and options, and an ahead-of-time cache, which its first run makes when it ends. Takes
- * Java 25.
+ * A node as the image has it, without a container: the same class path and options, and an ahead-of-time cache, which its first run makes when it ends.
  */
 final class InstalledNode extends ServerProcess {
+    private final Path javaHome;
     private final List<String> jvmOptions;
     private final PostgresAccess postgres;
     private final List<Integer> ports = FreePorts.take(3);
     private final Path cache;
 
-    private InstalledNode(Path home, List<String> jvmOptions, PostgresAccess postgres) {
+    private InstalledNode(Path home, Path javaHome, List<String> jvmOptions, PostgresAccess postgres) {
         super(home);
+        this.javaHome = javaHome;
         this.jvmOptions = jvmOptions;
         this.postgres = postgres;
         this.cache = home.resolve("node.aot");
     }
 
     /** Installs what the build packaged below {@code home}. */
-    static InstalledNode in(Path home, List<String> jvmOptions, PostgresAccess postgres) {
-        InstalledNode node = new InstalledNode(home, jvmOptions, postgres);
+    static InstalledNode in(Path home, Path javaHome, List<String> jvmOptions, PostgresAccess postgres) {
+        InstalledNode node = new InstalledNode(home, javaHome, jvmOptions, postgres);
         Path arrange = ProjectLayout.root().resolve("docker/image/arrange");
         CommandResult.of(
                         List.of(
@@ -53,7 +54,7 @@ final class InstalledNode extends ServerProcess {
     @Override
     protected List<String> command() {
         List<String> command = new ArrayList<>();
-        command.add(java());
+        command.add(java(javaHome));
         command.add("@" + home().resolve("installed/jvm.options"));
         command.addAll(jvmOptions);
         command.addAll(

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param scale of the number of records, against what a case has at 1
  * @param file keeps finished runs, so that the same command goes on where it was interrupted; null to keep none
  * @param docs whether the documentation is written from the file
+ * @param anew whether the runs that the file has of these cases at this scale are forgotten first
  * @param selfCheck whether Apache Kafka takes both sides: what the table then shows is noise
  */
 record Options(
@@ -24,9 +25,10 @@ record Options(
         double scale,
         @Nullable Path file,
         boolean docs,
+        boolean anew,
         boolean selfCheck) {
     static final String USAGE = """
-            Measures Rowlock and Apache Kafka side by side and prints a table in Markdown. Without a first word: records.
+            Measures Rowlock and Apache Kafka side by side and prints a table in Markdown. Without a first word: these cases.
 
               --cases a,b     which rows (default: all):
             %s
@@ -35,6 +37,7 @@ record Options(
               --file path     keeps finished runs: the same command goes on where it was interrupted
               --docs          keeps them in docs/benchmarks, and writes the tables and plots of docs/benchmarks.md from all that is there;
                               with --pairs 0 it measures nothing
+              --anew          forgets the kept runs of these cases at this scale, as after a change of the code; leave it out to go on
               --self-check    Apache Kafka against itself, to see the noise
             """.formatted(BenchCase.ALL.stream()
             .map(each -> "                  %-26s %s".formatted(each.name(), each.title()))
@@ -46,6 +49,7 @@ record Options(
         double scale = 1;
         Path file = null;
         boolean docs = false;
+        boolean anew = false;
         boolean selfCheck = false;
         Deque<String> left = new ArrayDeque<>(List.of(arguments));
         while (!left.isEmpty()) {
@@ -59,19 +63,15 @@ record Options(
                     docs = true;
                     file = ResultsPage.RUNS;
                 }
+                case "--anew" -> anew = true;
                 case "--self-check" -> selfCheck = true;
                 default -> throw new UsageException("unknown option " + option);
             }
         }
-        return new Options(cases, pairs, scale, file, docs, selfCheck);
+        return new Options(cases, pairs, scale, file, docs, anew, selfCheck);
     }
 
     private static List<BenchCase> casesNamed(String names) {
-        return Arrays.stream(names.split(","))
-                .map(name -> BenchCase.ALL.stream()
-                        .filter(each -> each.name().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new UsageException("unknown case " + name)))
-                .toList();
+        return Arrays.stream(names.split(",")).map(BenchCase::named).toList();
     }
 }

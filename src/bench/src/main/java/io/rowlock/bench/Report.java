@@ -34,13 +34,13 @@ final class Report {
     }
 
     /** One line: how both sides did in one measure. */
-    static <T> void append(
+    private static void append(
             StringBuilder rows,
             String work,
             String measure,
-            List<T> left,
-            List<T> right,
-            ToDoubleFunction<? super T> value) {
+            List<double[]> left,
+            List<double[]> right,
+            ToDoubleFunction<double[]> value) {
         Spread ours = Spread.of(left, value);
         Spread theirs = Spread.of(right, value);
         String ratio = theirs.median() == 0 || Double.isNaN(theirs.median())

@@ -55,6 +55,8 @@ final class ResultsPage {
                 PAGE,
                 new GeneratedParts(PAGE)
                         .with(Map.of(
+                                "aims",
+                                Aim.table(finished),
                                 "plots",
                                 images.toString(),
                                 "records",

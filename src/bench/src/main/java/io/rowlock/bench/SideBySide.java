@@ -33,6 +33,9 @@ public final class SideBySide implements AutoCloseable {
         if (options.pairs() > 0) {
             finished.note(machine());
         }
+        if (options.anew()) {
+            forget(options, finished);
+        }
         System.out.println(conditions(options.pairs()));
         System.out.println();
         System.out.println(Report.head(options.selfCheck() ? "Apache Kafka again" : "Rowlock", "Apache Kafka"));
@@ -51,9 +54,24 @@ public final class SideBySide implements AutoCloseable {
         }
     }
 
-    static String conditions(int pairs) throws IOException {
+    private static void forget(Options options, FinishedRuns finished) throws IOException {
+        for (BenchCase each : options.cases()) {
+            for (Side side : Side.values()) {
+                finished.forget(side.of(series(each, options)), options.scale());
+            }
+            if (!options.selfCheck()) {
+                finished.forget(each.profileSeries(), options.scale());
+            }
+        }
+    }
+
+    private static String series(BenchCase each, Options options) {
+        return each.name() + (options.selfCheck() ? " against itself" : "");
+    }
+
+    private static String conditions(int pairs) throws IOException {
         return machine()
-                + "; each broker with a heap of 1 GiB and the JVM's default collector; a warm-up, then %d measured runs of each, in turns; GB is 10^9 bytes of payload."
+                + "; each broker with a heap of up to 1 GiB and the JVM's default collector; a warm-up, then %d measured runs of each, in turns; GB is 10^9 bytes of payload."
                         .formatted(pairs);
     }
 
@@ -77,7 +95,7 @@ public final class SideBySide implements AutoCloseable {
 
     /** Measures what is missing of a case and prints its rows; false if it failed. */
     private boolean report(BenchCase each) {
-        String series = each.name() + (options.selfCheck() ? " against itself" : "");
+        String series = series(each, options);
         try {
             measure(each, series);
             profile(each);
@@ -117,7 +135,7 @@ public final class SideBySide implements AutoCloseable {
 
     /** After the measured runs, which the profiler would slow down. */
     private void profile(BenchCase each) {
-        boolean wanted = each.floor() && !options.selfCheck() && options.pairs() > 0;
+        boolean wanted = each.isProfiled() && !options.selfCheck() && options.pairs() > 0;
         if (wanted
                 && Pairs.runs(each.profileSeries(), options.scale(), finished).isEmpty()) {
             Runner rowlock = runner(Side.LEFT, each);

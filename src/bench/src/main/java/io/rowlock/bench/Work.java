@@ -33,6 +33,11 @@ interface Work {
      */
     double[] run(Contender contender, String topic, double scale);
 
+    /** How the brokers are started. */
+    default Launch launch() {
+        return Launch.SAME_HEAP;
+    }
+
     /** What the brokers' JVMs get beside the usual. */
     default List<String> jvmOptions() {
         return List.of();

@@ -33,6 +33,21 @@ class FinishedRunsTest {
     }
 
     @Test
+    void whatIsForgottenIsOneSeriesAtOneScale() throws IOException {
+        Path file = directory.resolve("runs.tsv");
+        FinishedRuns runs = FinishedRuns.in(file);
+        runs.add("idle", 0.3, 1);
+        runs.add("idle", 0.35, 2);
+        runs.add("idle too", 0.3, 3);
+        runs.forget("idle", 0.3);
+        runs.add("idle", 0.3, 4);
+
+        FinishedRuns kept = FinishedRuns.in(file);
+        assertThat(kept.of("idle")).containsExactly(new double[] {0.35, 2}, new double[] {0.3, 4});
+        assertThat(kept.of("idle too")).hasSize(1);
+    }
+
+    @Test
     void aDistributionHasItsEndsAndWhatMostDoNotExceed() {
         FinishedRuns runs = FinishedRuns.inMemory();
         for (int run = 10; run > 0; run--) {

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.rowlock.systemtest.load.TableUse;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,8 +52,7 @@ class MeasuringTest {
 
     @Test
     void theBareLoopWritesWhatAStockProducerSends() {
-        BenchCase synced =
-                Options.parse("--cases", "produce-1k-12-synced").cases().get(0);
+        BenchCase synced = BenchCase.named("produce-1k-12-synced");
         try (Contender bare = Contender.bare(synced)) {
             bare.createTopic("floor", 3);
             bare.writeToEach("floor", 3);
@@ -63,8 +65,7 @@ class MeasuringTest {
 
     @Test
     void bareLoopsReplicateAndAStockConsumerReadsFromThem() {
-        try (Contender bare =
-                Contender.bare(Options.parse("--cases", "replicate-1k").cases().get(0))) {
+        try (Contender bare = Contender.bare(BenchCase.named("replicate-1k"))) {
             bare.createTopic("floor", 3);
             bare.writeToEach("floor", 3);
             bare.writeToEach("floor", 3);
@@ -77,6 +78,21 @@ class MeasuringTest {
                             .hasSize(3)
                             .allMatch(file -> file.length() > 300));
             assertThat(Client.consume(bare, "floor", 2)).isPositive();
+        }
+    }
+
+    @Test
+    void theBareLoopKeepsAStockConsumersCommitsInPostgres() throws SQLException {
+        try (Contender bare = Contender.bare(BenchCase.named("commit-1"))) {
+            bare.createTopic("floor", 1);
+            assertThat(Client.commit(bare, "floor", 1, 20)).isPositive();
+            try (Connection connection = bare.postgres().orElseThrow().connect();
+                    ResultSet row = connection
+                            .createStatement()
+                            .executeQuery("SELECT committed_offset FROM public.bare_loop")) {
+                assertThat(row.next()).isTrue();
+                assertThat(row.getLong(1)).isEqualTo(19);
+            }
         }
     }
 

@@ -37,6 +37,35 @@ class ResultsPageTest {
     }
 
     @Test
+    void anAimIsReachedOrNotOrBeyondTheFloor() {
+        FinishedRuns finished = FinishedRuns.inMemory();
+        finished.add(Side.LEFT.of("produce-1k"), Pairs.withScale(1, 4, 130));
+        finished.add(Side.RIGHT.of("produce-1k"), Pairs.withScale(1, 10, 100));
+        finished.add(Side.FLOOR.of("produce-1k"), Pairs.withScale(1, 3, 140));
+        finished.add(Side.LEFT.of("commit-1"), Pairs.withScale(1, 0, 0, 0, 0.4));
+        finished.add(Side.RIGHT.of("commit-1"), Pairs.withScale(1, 0, 0, 0, Double.NaN));
+        finished.add(Side.FLOOR.of("commit-1"), Pairs.withScale(1, 0, 0, 0, 0.5));
+
+        assertThat(Aim.table(finished))
+                .contains("| ≤ 0.35 | 0.40 | 0.30 | no |")
+                .contains("| ≥ 1.2 | 1.30 | 1.40 | **yes** |")
+                .contains("| ≥ 0.6 | 0.40 | 0.50 | no, nor by the floor |");
+    }
+
+    @Test
+    void aCurveIsOfOneScale() {
+        FinishedRuns finished = FinishedRuns.inMemory();
+        add(finished, 0.3, 5, 9);
+        add(finished, 1, 4, 8);
+        finished.add(Side.LEFT.of("produce-1k-12"), Pairs.withScale(0.3, 2));
+        finished.add(Side.RIGHT.of("produce-1k-12"), Pairs.withScale(0.3, 3));
+
+        assertThat(Curve.ALL.get(0).points(finished))
+                .extracting(point -> point.left().median())
+                .containsExactly(5.0, 2.0);
+    }
+
+    @Test
     void aCurveHasThePlacesOfItsCasesInOrder() {
         FinishedRuns finished = FinishedRuns.inMemory();
         for (BenchCase each : BenchCase.ALL) {

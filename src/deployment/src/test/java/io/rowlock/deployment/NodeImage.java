@@ -3,18 +3,14 @@ package io.rowlock.deployment;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.systemtest.process.ImageJava;
 import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.testkit.docker.DockerEngine;
 import io.rowlock.testkit.docker.NoDockerException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** {@code docker/Dockerfile} as it stands, on a base image made of this machine's own Java. */
@@ -32,8 +28,8 @@ public final class NodeImage {
      * cannot be had, the test is skipped and says why.
      */
     public static DockerEngine build() {
-        Optional<Path> java = newestJava();
-        assumeTrue(java.isPresent(), "no Java 25 below /usr/lib/jvm");
+        Optional<Path> java = ImageJava.home();
+        assumeTrue(java.isPresent(), ImageJava.MISSING);
         Path root = ProjectLayout.root();
         try {
             DockerEngine engine = DockerEngine.start(root.resolve("src/deployment/target/docker"));
@@ -67,32 +63,5 @@ public final class NodeImage {
                 "--file=" + root.resolve("docker/Dockerfile"),
                 root.toString());
         var unused = CommandResult.of(command, "", BUILD_LIMIT).expectSuccess();
-    }
-
-    private static Optional<Path> newestJava() {
-        Path all = Path.of("/usr/lib/jvm");
-        if (!Files.isDirectory(all)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> found = Files.list(all)) {
-            return found.filter(java -> version(java) >= 25).max(Comparator.comparingInt(NodeImage::version));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot list " + all, e);
-        }
-    }
-
-    private static int version(Path java) {
-        Path release = java.resolve("release");
-        try {
-            return Files.exists(release)
-                    ? Files.readAllLines(release).stream()
-                            .filter(line -> line.startsWith("JAVA_VERSION="))
-                            .mapToInt(line -> Integer.parseInt(line.replaceAll("\\D*(\\d+).*", "$1")))
-                            .findFirst()
-                            .orElse(0)
-                    : 0;
-        } catch (IOException e) {
-            throw new AssertionError("cannot read " + release, e);
-        }
     }
 }

@@ -14,6 +14,7 @@ public final class KafkaProcess extends ServerProcess {
     private final List<String> jvmOptions;
     private final Map<String, String> settings;
     private final int clientPort;
+    private String launcher = java();
 
     private KafkaProcess(Path home, List<String> jvmOptions, Map<String, String> settings, int clientPort) {
         super(home);
@@ -50,6 +51,11 @@ public final class KafkaProcess extends ServerProcess {
         return new KafkaProcess(home, List.copyOf(jvmOptions), all, clientPort);
     }
 
+    /** From its next start on it runs on the Java in {@code javaHome}, and not on that of this process. */
+    public void useJava(Path javaHome) {
+        launcher = java(javaHome);
+    }
+
     @Override
     protected void prepare() {
         if (Files.exists(dataDirectory().resolve("meta.properties"))) {
@@ -76,7 +82,7 @@ public final class KafkaProcess extends ServerProcess {
     @Override
     protected List<String> command() {
         List<String> command = new ArrayList<>();
-        command.add(java());
+        command.add(launcher);
         command.addAll(jvmOptions);
         command.addAll(List.of(
                 "-cp",

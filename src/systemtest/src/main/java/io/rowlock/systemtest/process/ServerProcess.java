@@ -249,7 +249,12 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
 
     /** The path of the java launcher that runs this JVM. */
     public static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return java(Path.of(System.getProperty("java.home")));
+    }
+
+    /** The path of the launcher of the Java in {@code javaHome}. */
+    public static String java(Path javaHome) {
+        return javaHome.resolve("bin/java").toString();
     }
 
     /** The directory given at construction. */
