@@ -53,7 +53,7 @@ final class NativeHeapStep implements Step {
         }
     }
 
-    /** Returns false where the JVM has no such command: before 17.0.9, and in a native executable. */
+    /** Returns false where the JVM has no such command, as before 17.0.9. */
     static boolean trim() {
         try {
             ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
