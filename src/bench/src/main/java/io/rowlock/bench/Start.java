@@ -3,13 +3,19 @@ package io.rowlock.bench;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.util.List;
 
-/** A broker with a record in each of its partitions, ended in order: from its next launch until a Metadata request gets a leader for each. */
-record Start(int partitions) implements Work {
+/**
+ * A broker with a record in each of its partitions, ended in order: from its next launch until a Metadata request gets a leader for each.
+ *
+ * @param kept partitions that stay for all runs: Apache Kafka starts slower for each that it ever had, so that new ones would be unfair
+ */
+record Start(int kept) implements Work {
     static final String SECONDS = "first answer after, s";
+
+    private static final String TOPIC = "kept";
 
     @Override
     public String title() {
-        return "start with " + Work.count(partitions, "partition") + ", on the image's Java";
+        return "start with " + Work.count(kept, "partition") + ", on the image's Java";
     }
 
     @Override
@@ -24,12 +30,16 @@ record Start(int partitions) implements Work {
 
     @Override
     public void prepare(Contender contender, String topic, double scale) {
-        contender.writeToEach(topic, partitions);
+        if (MetadataProbe.led(contender.server().clientPort()) < kept) {
+            contender.createTopic(TOPIC, kept);
+        }
+        contender.writeToEach(TOPIC, kept);
     }
 
     @Override
     public double[] run(Contender contender, String topic, double scale) {
         ServerProcess server = contender.server();
+        long partitions = MetadataProbe.led(server.clientPort());
         server.stop();
         long begin = System.nanoTime();
         server.launch();
