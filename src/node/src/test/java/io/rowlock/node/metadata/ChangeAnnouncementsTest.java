@@ -7,6 +7,7 @@ import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.ClusterMetadata;
+import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.MetadataStore;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
@@ -54,7 +55,12 @@ class ChangeAnnouncementsTest {
     @BeforeEach
     void listen() throws Exception {
         TestDatabase.empty(dataSource);
+        other.allocateProducerIds(1).toCompletableFuture().get();
         metadata.start();
+        // The first poll is over then, so that whatever is heard next proves a connection that listens.
+        while (metadata.image() == MetadataImage.EMPTY) {
+            Thread.sleep(1);
+        }
         announcements.start();
         changeAndHear();
     }
