@@ -68,6 +68,9 @@ record Options(
                 default -> throw new UsageException("unknown option " + option);
             }
         }
+        if (anew && pairs == 0) {
+            throw new UsageException("--anew with --pairs 0 would forget runs and measure none: leave one of them out");
+        }
         return new Options(cases, pairs, scale, file, docs, anew, selfCheck);
     }
 

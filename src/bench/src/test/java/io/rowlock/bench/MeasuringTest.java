@@ -145,7 +145,9 @@ class MeasuringTest {
         assertThat(options.pairs()).isEqualTo(7);
         assertThat(options.scale()).isEqualTo(0.5);
         assertThat(options.selfCheck()).isTrue();
-        for (String[] wrong : new String[][] {{"--pairs"}, {"--pairs", "-1"}, {"--cases", "none"}, {"--fast"}}) {
+        for (String[] wrong : new String[][] {
+            {"--pairs"}, {"--pairs", "-1"}, {"--cases", "none"}, {"--fast"}, {"--anew", "--pairs", "0"}
+        }) {
             assertThatThrownBy(() -> Options.parse(wrong)).isInstanceOf(IllegalArgumentException.class);
         }
     }
