@@ -13,7 +13,9 @@
   <description>Apache Kafka's own broker, tools, Streams and Connect, gathered in target/libs and run as processes: what Rowlock is tested and measured against</description>
 
   <properties>
-    <kafka.peer.version>4.3.1</kafka.peer.version>
+    <kafka.peer.version>4.4.0</kafka.peer.version>
+    <!-- A plug-in, which runs in newer workers too. The registry does not serve 4.4.0 of it. -->
+    <connect-file.version>4.3.1</connect-file.version>
   </properties>
 
   <dependencies>
@@ -36,7 +38,13 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-file</artifactId>
-      <version>${kafka.peer.version}</version>
+      <version>${connect-file.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Without a binding the broker would say nothing when it fails. -->
     <dependency>

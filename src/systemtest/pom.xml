@@ -14,12 +14,16 @@
   <name>Rowlock :: systemtest</name>
   <description>Stock clients, real processes, faults</description>
 
-  <properties>
-    <!-- As in src/kafka-peer, whose artifacts it runs with: 4.4.0 is not in the registry. -->
-    <kafka-streams.version>4.3.1</kafka-streams.version>
-  </properties>
-
   <dependencies>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <!-- These are started as processes. They stand here for the order of the build, so nothing that they need reaches the class path. -->
     <dependency>
       <groupId>io.rowlock</groupId>
@@ -103,7 +107,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
-      <version>${kafka-streams.version}</version>
+      <version>${kafka.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

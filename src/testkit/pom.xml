@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-testkit</artifactId>
   <name>Rowlock :: testkit</name>
-  <description>Simulated clock, disk, scheduler and network; a real Docker engine</description>
+  <description>Simulated clock, disk, scheduler and network; waiting, test tiers and a real Docker engine</description>
 
   <dependencies>
     <dependency>
@@ -26,6 +26,16 @@
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
