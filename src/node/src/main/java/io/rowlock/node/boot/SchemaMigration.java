@@ -6,15 +6,21 @@ import io.agroal.api.configuration.supplier.AgroalConnectionFactoryConfiguration
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import java.sql.SQLException;
 import java.util.Properties;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 
 /**
  * Brings the schema up to date over connections of its own. A migration takes as long as there is data to go through, and Flyway
  * holds a lock in a transaction that is idle meanwhile: no limit of the node's other connections may end either.
+ *
+ * <p>Migrations are recorded in two history tables, so that older nodes can restart during a rolling upgrade. The first release
+ * refuses to start if Flyway's default table lists a migration that it does not know. That table therefore ends with the first
+ * release's last migration. Later ones go into a second table, in which a node ignores migrations newer than its own.
  */
 final class SchemaMigration {
 
@@ -23,6 +29,9 @@ final class SchemaMigration {
     /** All who want a table queue behind a statement that waits to change it, the renewals of leases among them. */
     private static final String OPTIONS =
             " -c statement_timeout=0 -c idle_in_transaction_session_timeout=0 -c lock_timeout=1s";
+
+    private static final String LAST_OF_FIRST_HISTORY = "16";
+    private static final String SECOND_HISTORY = "flyway_schema_history_2";
 
     private static final String LOCK_NOT_AVAILABLE = "55P03";
     private static final int CONNECTIONS = 4;
@@ -47,14 +56,23 @@ final class SchemaMigration {
      */
     void run() throws SQLException {
         try (AgroalDataSource unlimited = unlimited()) {
-            Flyway.configure(flyway.getConfiguration().getClassLoader())
-                    .configuration(flyway.getConfiguration())
-                    .dataSource(unlimited)
-                    .lockRetryCount(-1)
-                    .callbacks(announcement)
+            configure(unlimited).target(LAST_OF_FIRST_HISTORY).load().migrate();
+            configure(unlimited)
+                    .table(SECOND_HISTORY)
+                    .baselineOnMigrate(true)
+                    .baselineVersion(LAST_OF_FIRST_HISTORY)
+                    .ignoreMigrationPatterns("*:future")
                     .load()
                     .migrate();
         }
+    }
+
+    private FluentConfiguration configure(DataSource dataSource) {
+        return Flyway.configure(flyway.getConfiguration().getClassLoader())
+                .configuration(flyway.getConfiguration())
+                .dataSource(dataSource)
+                .lockRetryCount(-1)
+                .callbacks(announcement);
     }
 
     /** Whether the migration failed only because others used a table for too long. */

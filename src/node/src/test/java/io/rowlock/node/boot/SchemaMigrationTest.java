@@ -12,6 +12,7 @@ import io.rowlock.node.metadata.TestDatabase;
 import io.rowlock.node.postgres.EmbeddedPostgres;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,15 +21,20 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +79,11 @@ class SchemaMigrationTest {
                                         "-c statement_timeout=1s -c idle_in_transaction_session_timeout=500ms"))));
     }
 
+    @BeforeEach
+    void writeTheLastMigrationOfTheFirstRelease() throws IOException {
+        write("V16__released.sql", "CREATE TABLE released (id int)");
+    }
+
     @AfterAll
     static void stopPostgres() {
         scheduler.close();
@@ -81,14 +92,83 @@ class SchemaMigrationTest {
     }
 
     private SchemaMigration migration(String schema, String sql) throws IOException {
-        Files.writeString(migrations.resolve("V1__one.sql"), sql);
-        return new SchemaMigration(
-                limited,
-                Flyway.configure()
-                        .dataSource(limited)
-                        .schemas(schema)
-                        .locations("filesystem:" + migrations)
-                        .load());
+        write("V1__one.sql", sql);
+        return migration(schema);
+    }
+
+    private void write(String file, String sql) throws IOException {
+        Files.writeString(migrations.resolve(file), sql);
+    }
+
+    private SchemaMigration migration(String schema) {
+        return new SchemaMigration(limited, flyway(schema));
+    }
+
+    /** As Quarkus configures it: a migration in the history that is not among the files is an error. */
+    private Flyway flyway(String schema) {
+        return Flyway.configure()
+                .dataSource(unlimited)
+                .schemas(schema)
+                .locations("filesystem:" + migrations)
+                .ignoreMigrationPatterns(new String[0])
+                .load();
+    }
+
+    private static String versions(String table) throws SQLException {
+        return TestDatabase.ask(
+                unlimited,
+                "SELECT string_agg(version, ' ' ORDER BY installed_rank) FROM " + table + " WHERE type = 'SQL'");
+    }
+
+    @Test
+    void theFirstReleaseStartsAfterALaterMigration() throws Exception {
+        write("V17__later.sql", "ALTER TABLE released ADD COLUMN later int");
+        migration("mixed", "SELECT 1").run();
+        assertThat(versions("mixed.flyway_schema_history")).isEqualTo("1 16");
+        assertThat(versions("mixed.flyway_schema_history_2")).isEqualTo("17");
+
+        Files.delete(migrations.resolve("V17__later.sql"));
+        // The first release migrates with Flyway's default table, and no further options.
+        assertThat(flyway("mixed").migrate().migrationsExecuted).isZero();
+    }
+
+    @Test
+    void aNodeIgnoresMigrationsNewerThanItsOwn() throws Exception {
+        write("V17__own.sql", "CREATE TABLE own (id int)");
+        write("V18__newer.sql", "CREATE TABLE newer (id int)");
+        migration("newer").run();
+        for (String unknown : List.of("V18__newer.sql", "V17__own.sql")) {
+            Files.delete(migrations.resolve(unknown));
+            migration("newer").run();
+        }
+        assertThat(versions("newer.flyway_schema_history_2")).isEqualTo("17 18");
+    }
+
+    @Test
+    void anEditedMigrationIsRejected() throws Exception {
+        write("V17__later.sql", "CREATE TABLE later (id int)");
+        migration("edited").run();
+        write("V17__later.sql", "CREATE TABLE later (id bigint)");
+        assertThatThrownBy(migration("edited")::run).hasMessageContaining("checksum mismatch");
+    }
+
+    @Test
+    void nodesThatStartTogetherApplyEachMigrationOnce() throws Exception {
+        flyway("together").migrate();
+        write("V17__later.sql", "CREATE TABLE later (id int)");
+        Callable<Boolean> start = () -> {
+            migration("together").run();
+            return true;
+        };
+        ExecutorService nodes = Executors.newCachedThreadPool();
+        try {
+            for (Future<Boolean> started : nodes.invokeAll(Collections.nCopies(4, start))) {
+                started.get();
+            }
+        } finally {
+            nodes.shutdown();
+        }
+        assertThat(versions("together.flyway_schema_history_2")).isEqualTo("17");
     }
 
     @Test
@@ -139,13 +219,15 @@ class SchemaMigrationTest {
                 }
             });
             Set<String> waiting = new HashSet<>();
-            while (waiting.size() < 2) {
-                assertThat(start).isNotDone();
-                waiting.add(TestDatabase.ask(
-                        unlimited, "SELECT coalesce(max(virtualtransaction), '') FROM pg_locks WHERE NOT granted"));
-                waiting.remove("");
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
+            Wait.await("a second attempt waits for the table")
+                    .failFast(start::isDone)
+                    .until(() -> {
+                        waiting.add(TestDatabase.ask(
+                                unlimited,
+                                "SELECT coalesce(max(virtualtransaction), '') FROM pg_locks WHERE NOT granted"));
+                        waiting.remove("");
+                        return waiting.size() >= 2;
+                    });
             user.rollback();
         }
         start.get();

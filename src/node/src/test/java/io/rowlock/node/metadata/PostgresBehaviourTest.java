@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.MetadataUnavailableException;
 import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.NodeRegistration;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,23 +34,21 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class PostgresBehaviourTest {
 
-    private static final Duration TTL = Duration.ofSeconds(6);
+    /** The database's clock is real, so the lease must outlast a stall. */
+    private static final Duration TTL = Duration.ofMinutes(10);
 
     private final AgroalDataSource dataSource;
     private final AgroalDataSource leaseSource;
     private final PostgresMetadataStore store;
-    private final Flyway flyway;
 
     @Inject
     PostgresBehaviourTest(
             AgroalDataSource dataSource,
             @DataSource("lease") AgroalDataSource leaseSource,
-            PostgresMetadataStore store,
-            Flyway flyway) {
+            PostgresMetadataStore store) {
         this.dataSource = dataSource;
         this.leaseSource = leaseSource;
         this.store = store;
-        this.flyway = flyway;
     }
 
     @BeforeEach
@@ -59,12 +56,8 @@ class PostgresBehaviourTest {
         TestDatabase.empty(dataSource);
     }
 
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
-    }
-
     private Registered register() throws Exception {
-        return (Registered) get(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL)));
+        return (Registered) Wait.result(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL)));
     }
 
     private static NewTopic topic(String name, int partitions) {
@@ -95,7 +88,8 @@ class PostgresBehaviourTest {
         long before = Long.parseLong(TestDatabase.ask(dataSource, updates));
         long notHotBefore = Long.parseLong(TestDatabase.ask(dataSource, notHot));
         for (int i = 0; i < 500; i++) {
-            assertThat(get(store.renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+            assertThat(Wait.result(store.renewLease(1, node.brokerEpoch(), TTL)))
+                    .isEqualTo(LeaseRenewal.CONFIRMED);
         }
         // The statistics of a session are seen by others when it is told to show them.
         TestDatabase.run(leaseSource, "SELECT pg_stat_force_next_flush()");
@@ -120,12 +114,13 @@ class PostgresBehaviourTest {
             List<CompletionStage<?>> stuck = Collections.nCopies(5, "t").stream()
                     .<CompletionStage<?>>map(name -> store.createTopics(List.of(topic(name, 1))))
                     .toList();
-            assertThat(get(store.renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+            assertThat(Wait.result(store.renewLease(1, node.brokerEpoch(), TTL)))
+                    .isEqualTo(LeaseRenewal.CONFIRMED);
             assertThat(stuck).noneMatch(one -> one.toCompletableFuture().isDone());
             blocker.rollback();
             blocker.setAutoCommit(true);
             for (CompletionStage<?> one : stuck) {
-                get(one);
+                Wait.result(one);
             }
         }
     }
@@ -142,9 +137,9 @@ class PostgresBehaviourTest {
             statement.execute(others);
         }
         // The pool holds broken connections now; nobody who asks is made to find them.
-        assertThat(get(store.renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
-        assertThat(get(store.changesSince(0)).nodes()).hasSize(1);
-        assertThat(get(store.createTopics(List.of(topic("t", 1))))).hasSize(1);
+        assertThat(Wait.result(store.renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+        assertThat(Wait.result(store.changesSince(0)).nodes()).hasSize(1);
+        assertThat(Wait.result(store.createTopics(List.of(topic("t", 1))))).hasSize(1);
         TestDatabase.disconnect(dataSource);
     }
 
@@ -162,7 +157,7 @@ class PostgresBehaviourTest {
     @Test
     void aBrokenRuleOfTheSchemaIsADefectAndNotAnOutage() {
         NewTopic tooLong = new NewTopic(UUID.randomUUID(), "x".repeat(250), false, List.of(List.of(1)), Map.of());
-        assertThatThrownBy(() -> get(store.createTopics(List.of(tooLong))))
+        assertThatThrownBy(() -> Wait.result(store.createTopics(List.of(tooLong))))
                 .cause()
                 .isNotInstanceOf(MetadataUnavailableException.class);
     }
@@ -171,7 +166,7 @@ class PostgresBehaviourTest {
     void aRegistrationRaisesManyPartitionsInOneStatement() throws Exception {
         register();
         for (int i = 0; i < 4; i++) {
-            get(store.createTopics(List.of(topic("t" + i, 500))));
+            Wait.result(store.createTopics(List.of(topic("t" + i, 500))));
         }
         register();
         assertThat(TestDatabase.ask(dataSource, "SELECT count(*) FROM rowlock.topic_partition WHERE leader_epoch = 1"))
@@ -181,7 +176,7 @@ class PostgresBehaviourTest {
     @Test
     void operatorsSeeLeasesTopicsAndWhatIsWrong() throws Exception {
         Registered node = register();
-        get(store.createTopics(List.of(
+        Wait.result(store.createTopics(List.of(
                 new NewTopic(
                         UUID.randomUUID(),
                         "orders",
@@ -206,16 +201,11 @@ class PostgresBehaviourTest {
         TestDatabase.ageLeases(dataSource, TTL);
         assertThat(TestDatabase.ask(dataSource, "SELECT alive FROM rowlock.v_leases WHERE node_id = 1"))
                 .isEqualTo("f");
-        get(store.register(new NodeRegistration(1, new UUID(2, 2), null, Map.of(), TTL)));
+        Wait.result(store.register(new NodeRegistration(1, new UUID(2, 2), null, Map.of(), TTL)));
         assertThat(TestDatabase.ask(dataSource, "SELECT count(*) FROM rowlock.v_under_replicated"))
                 .isEqualTo("3");
         assertThat(TestDatabase.ask(dataSource, "SELECT leaderless FROM rowlock.v_topics WHERE topic = 'orders'"))
                 .isEqualTo("2");
         assertThat(node.brokerEpoch()).isPositive();
-    }
-
-    @Test
-    void migratingAgainChangesNothing() {
-        assertThat(flyway.migrate().migrationsExecuted).isZero();
     }
 }

@@ -63,8 +63,6 @@ public final class PostgresResource implements QuarkusTestResourceLifecycleManag
                 password,
                 "quarkus.datasource.jdbc.max-size",
                 "8",
-                "quarkus.flyway.migrate-at-start",
-                "true",
                 "quarkus.http.test-port",
                 "0",
                 "quarkus.transaction-manager.default-transaction-timeout",

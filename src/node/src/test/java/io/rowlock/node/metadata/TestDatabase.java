@@ -1,6 +1,7 @@
 package io.rowlock.node.metadata;
 
 import io.agroal.api.AgroalDataSource;
+import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /** What tests do to the database behind the store's back. */
@@ -37,7 +37,7 @@ public final class TestDatabase {
                     SELECT string_agg(c.relname, ',' ORDER BY c.oid)
                     FROM pg_class AS c
                     JOIN pg_namespace AS n ON n.oid = c.relnamespace
-                    WHERE n.nspname = 'rowlock' AND c.relkind = 'r' AND c.relname <> 'flyway_schema_history'
+                    WHERE n.nspname = 'rowlock' AND c.relkind = 'r' AND c.relname NOT LIKE 'flyway_schema_history%'
                     """);
             run(dataSource, "CREATE SCHEMA " + copy);
             List<String> restore = new ArrayList<>();
@@ -88,11 +88,9 @@ public final class TestDatabase {
     }
 
     /** Closes all connections of a pool, and waits until its own thread has: else that would meet the next test's. */
-    public static void disconnect(AgroalDataSource pool) throws InterruptedException {
+    public static void disconnect(AgroalDataSource pool) {
         pool.flush(AgroalDataSource.FlushMode.GRACEFUL);
-        for (int tries = 0; tries < 10_000 && pool.getMetrics().availableCount() > 0; tries++) {
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
+        Wait.until("the pool has no idle connection", () -> pool.getMetrics().availableCount() == 0);
     }
 
     public static void run(DataSource dataSource, String... statements) throws SQLException {
