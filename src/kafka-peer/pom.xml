@@ -14,7 +14,7 @@
 
   <properties>
     <kafka.peer.version>4.4.0</kafka.peer.version>
-    <!-- A plug-in, which runs in newer workers too. The registry does not serve 4.4.0 of it. -->
+    <!-- Connect's file connectors, as a plug-in with the client library that it was built for. The registry has no 4.4.0 of them. -->
     <connect-file.version>4.3.1</connect-file.version>
   </properties>
 
@@ -33,18 +33,6 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
       <version>${kafka.peer.version}</version>
-    </dependency>
-    <!-- Kafka Connect's workers come with the tools, its connectors for files do not. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>connect-file</artifactId>
-      <version>${connect-file.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Without a binding the broker would say nothing when it fails. -->
     <dependency>
@@ -76,6 +64,28 @@
             <configuration>
               <outputDirectory>${project.build.directory}/libs</outputDirectory>
               <includeScope>runtime</includeScope>
+            </configuration>
+          </execution>
+          <execution>
+            <id>gather-connect-plugins</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/connect-plugins/file</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>connect-file</artifactId>
+                  <version>${connect-file.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${connect-file.version}</version>
+                </artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
         </executions>

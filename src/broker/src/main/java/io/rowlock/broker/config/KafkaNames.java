@@ -85,7 +85,15 @@ final class KafkaNames {
                 "share.",
                 "errors.deadletterqueue.");
         each(reasons, OFFSETS_IN_SQL, "group.coordinator.", "offsets.topic.", "offsets.load.", "offsets.commit.");
-        each(reasons, NO_TIERS, "remote.", "log.local.", "rlmm.", "rsm.", "follower.fetch.last.tiered.offset.enable");
+        each(
+                reasons,
+                NO_TIERS,
+                "remote.",
+                "log.remote.",
+                "log.local.",
+                "rlmm.",
+                "rsm.",
+                "follower.fetch.last.tiered.offset.enable");
         each(reasons, NO_QUOTAS, "quota.", "client.quota.", "replication.quota.", "alter.log.dirs.replication.");
         each(
                 reasons,

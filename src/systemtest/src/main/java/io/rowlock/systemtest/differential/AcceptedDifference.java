@@ -13,12 +13,6 @@ public enum AcceptedDifference {
             "ApiVersions lists fewer APIs",
             "only what works is advertised",
             d -> d.api().equals("ApiVersions") && d.path().equals("api_keys[]") && isAbsent(d.rowlock())),
-    NEWER_VERSIONS(
-            "ApiVersions lists versions of Kafka 4.4",
-            "the Apache Kafka that one can start here is 4.3.1",
-            d -> d.api().equals("ApiVersions")
-                    && d.path().equals("api_keys[].max_version")
-                    && Integer.parseInt(d.rowlock()) == Integer.parseInt(d.kafka()) + 1),
     FEATURES(
             "ApiVersions names no features",
             "features are what a KRaft quorum finalizes: there is none, and no transactions of version 2 or groups of"
@@ -29,7 +23,15 @@ public enum AcceptedDifference {
             "there is none, so its settings are refused by name",
             d -> d.path().endsWith("configs[]")
                     && isAbsent(d.rowlock())
-                    && d.element().matches(".*/(local\\.retention|remote\\.(log|storage))\\..*")),
+                    && d.element().matches(".*/(local\\.retention|remote\\.(copy|log|storage))\\..*")),
+    DEAD_LETTER_TOPICS(
+            "No topic setting errors.deadletterqueue.group.enable",
+            "it applies to share groups, which are not served",
+            d -> isAbsentSetting(d, "errors.deadletterqueue.group.enable")),
+    DECOMPRESSED_SIZE(
+            "No topic setting max.decompressed.message.bytes",
+            "where a batch is decompressed, the limit is fixed at 256 MiB",
+            d -> isAbsentSetting(d, "max.decompressed.message.bytes")),
     CLUSTER_WIDE_MIN_INSYNC(
             "min.insync.replicas of a topic that does not set it is a default",
             "Kafka keeps a cluster-wide dynamic value of it for its eligible leader replicas (KIP-966)",
@@ -70,9 +72,9 @@ public enum AcceptedDifference {
             "they say what to write instead; clients decide by the error code",
             d -> d.path().endsWith("error_message") && isText(d.kafka()) && isText(d.rowlock())),
     MORE_WORDS(
-            "Produce says why a batch is refused where Kafka gives the error code alone",
-            "it is what somebody who looks for the fault wants to know",
-            d -> d.api().equals("Produce")
+            "Produce and DeleteGroups add an error message where Kafka returns only the error code",
+            "the message names the cause",
+            d -> d.api().matches("Produce|DeleteGroups")
                     && d.path().endsWith("error_message")
                     && d.kafka().equals("null")
                     && isText(d.rowlock())),
@@ -170,6 +172,12 @@ public enum AcceptedDifference {
     /** Whether it is a message, not nothing. */
     private static boolean isText(String value) {
         return !value.isEmpty() && !value.equals("null") && !isAbsent(value);
+    }
+
+    private static boolean isAbsentSetting(Difference difference, String name) {
+        return difference.path().endsWith("configs[]")
+                && isAbsent(difference.rowlock())
+                && difference.element().endsWith("/" + name);
     }
 
     private static boolean isAbsent(String value) {
