@@ -68,11 +68,21 @@
     <resources-plugin.version>3.3.1</resources-plugin.version>
     <exec-plugin.version>3.5.0</exec-plugin.version>
     <build-helper-plugin.version>3.6.0</build-helper-plugin.version>
+    <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
     <clean-plugin.version>3.4.0</clean-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
 
-    <!-- What a test JVM gets; modules add to it. -->
-    <test.argLine>-Xmx1g -XX:+UseSerialGC -Dio.netty.leakDetection.level=advanced</test.argLine>
+    <!-- The release that this build must stay compatible with: see docs/releases.md. -->
+    <release.baseline>${maven.multiModuleProjectDirectory}/src/release/d81aebf</release.baseline>
+
+    <!-- Most test JVMs exit before the optimizing compiler pays off. Only the simulations of the long tier gain from it. -->
+    <test.jit.level>1</test.jit.level>
+    <simulation.jit.level>1</simulation.jit.level>
+    <test.argLine>-Xmx1g -Dio.netty.leakDetection.level=advanced</test.argLine>
+    <!-- Plugins such as Quarkus' add their own options here. -->
+    <argLine/>
+    <!-- How many of a module's test classes run at once, each in its own JVM. -->
+    <test.forks>1</test.forks>
     <!-- The default tier. The profile "long" selects the other one: see docs/testing.md. -->
     <test.groups>!long</test.groups>
   </properties>
@@ -299,8 +309,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <argLine>${test.argLine}</argLine>
+            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.argLine}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
+            <!-- With -Dtest and -am, most modules have no such test. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
@@ -329,6 +342,50 @@
           <groupId>io.quarkus</groupId>
           <artifactId>quarkus-maven-plugin</artifactId>
           <version>${quarkus.version}</version>
+        </plugin>
+        <!-- Modules with a released API list this plugin. The baseline jars hold the released types only. -->
+        <plugin>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp-maven-plugin</artifactId>
+          <version>${japicmp-plugin.version}</version>
+          <configuration>
+            <oldVersion>
+              <file>
+                <path>${release.baseline}/api/${project.artifactId}.jar</path>
+              </file>
+            </oldVersion>
+            <newVersion>
+              <file>
+                <path>${project.build.directory}/${project.build.finalName}.jar</path>
+              </file>
+            </newVersion>
+            <parameter>
+              <onlyModified>true</onlyModified>
+              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              <overrideCompatibilityChangeParameters>
+                <!-- japicmp reports this for new classes too. A method added to a released interface still fails the check. -->
+                <overrideCompatibilityChangeParameter>
+                  <compatibilityChange>METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE</compatibilityChange>
+                  <binaryCompatible>true</binaryCompatible>
+                  <sourceCompatible>true</sourceCompatible>
+                  <semanticVersionLevel>MINOR</semanticVersionLevel>
+                </overrideCompatibilityChangeParameter>
+              </overrideCompatibilityChangeParameters>
+              <skipHtmlReport>true</skipHtmlReport>
+              <skipMarkdownReport>true</skipMarkdownReport>
+              <skipXmlReport>true</skipXmlReport>
+            </parameter>
+          </configuration>
+          <executions>
+            <execution>
+              <id>released-api-is-kept</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -368,7 +425,7 @@
   </build>
 
   <profiles>
-    <!-- Builds jars only: no test is compiled, and Error Prone, NullAway and the format check do not run. -->
+    <!-- Builds jars only: no test is compiled, and Error Prone, NullAway and the format and API checks do not run. -->
     <profile>
       <id>quickly</id>
       <activation>
@@ -378,6 +435,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <japicmp.skip>true</japicmp.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
@@ -441,6 +499,7 @@
       <id>long</id>
       <properties>
         <test.groups>long | both-tiers</test.groups>
+        <simulation.jit.level>4</simulation.jit.level>
       </properties>
       <build>
         <pluginManagement>

@@ -14,6 +14,11 @@
   <name>Rowlock :: broker</name>
   <description>The engine: wire, APIs, partitions, cluster metadata</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+    <test.jit.level>${simulation.jit.level}</test.jit.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>

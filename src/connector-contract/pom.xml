@@ -14,6 +14,10 @@
   <name>Rowlock :: connector contract</name>
   <description>The connector held against SmallRye's for Kafka; tests alone</description>
 
+  <properties>
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
@@ -62,22 +66,11 @@
       <artifactId>rowlock-embedded</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For a node as a process. -->
+    <!-- This module needs no node, so that it runs beside the node's own tests. -->
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-systemtest</artifactId>
+      <artifactId>rowlock-testkit</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-node</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 </project>

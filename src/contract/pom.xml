@@ -14,6 +14,10 @@
   <name>Rowlock :: contract</name>
   <description>What applications build on, held against Kafka's own clients and brokers; tests alone</description>
 
+  <properties>
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>

@@ -14,6 +14,11 @@
   <name>Rowlock :: log</name>
   <description>One partition's log on disk</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+    <test.jit.level>${simulation.jit.level}</test.jit.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>

@@ -15,7 +15,8 @@
   <description>One Kafka connection over Vert.x</description>
 
   <properties>
-    <test.argLine>-Xmx512m -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid</test.argLine>
+    <test.forks>2</test.forks>
+    <test.argLine>-Xmx512m -Dio.netty.leakDetection.level=paranoid</test.argLine>
   </properties>
 
   <dependencies>

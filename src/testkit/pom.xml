@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-testkit</artifactId>
   <name>Rowlock :: testkit</name>
-  <description>Simulated clock, disk, scheduler and network; waiting, test tiers and a real Docker engine</description>
+  <description>Simulated clock, disk, scheduler and network; helpers for tests with real threads, processes and containers</description>
 
   <dependencies>
     <dependency>

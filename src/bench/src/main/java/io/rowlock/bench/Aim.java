@@ -1,6 +1,6 @@
 package io.rowlock.bench;
 
-import io.rowlock.systemtest.docs.MarkdownTable;
+import io.rowlock.testkit.docs.MarkdownTable;
 import java.math.BigDecimal;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.rowlock.bench;
 
 import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

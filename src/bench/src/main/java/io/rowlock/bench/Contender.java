@@ -1,15 +1,15 @@
 package io.rowlock.bench;
 
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.ImageJava;
 import io.rowlock.systemtest.process.KafkaCluster;
 import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

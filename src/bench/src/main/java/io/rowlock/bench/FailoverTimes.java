@@ -1,9 +1,9 @@
 package io.rowlock.bench;
 
 import io.rowlock.systemtest.process.KafkaCluster;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

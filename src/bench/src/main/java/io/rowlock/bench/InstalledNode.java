@@ -1,10 +1,10 @@
 package io.rowlock.bench;
 
 import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.PostgresAccess;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

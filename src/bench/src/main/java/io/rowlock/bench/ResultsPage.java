@@ -1,8 +1,8 @@
 package io.rowlock.bench;
 
-import io.rowlock.systemtest.docs.GeneratedParts;
-import io.rowlock.systemtest.docs.MarkdownTable;
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.docs.GeneratedParts;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

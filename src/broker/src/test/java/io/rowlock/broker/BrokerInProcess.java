@@ -22,10 +22,13 @@ import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.ServerSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -128,11 +130,13 @@ public final class BrokerInProcess implements AutoCloseable {
             throws IOException {
         SystemClock clock = new SystemClock();
         SystemRandom random = new SystemRandom();
-        port = freePort(random, 10_000);
+        Socket clientReservation = reservePort(random, 10_000);
+        Socket peerReservation = withPeers ? reservePort(random, 21_000) : null;
+        port = clientReservation.getLocalPort();
         Map<String, Endpoint> endpoints = new HashMap<>();
         endpoints.put("client", new Endpoint("127.0.0.1", port, "PLAINTEXT"));
-        if (withPeers) {
-            endpoints.put("peer", new Endpoint("127.0.0.1", freePort(random, 21_000), "PLAINTEXT"));
+        if (peerReservation != null) {
+            endpoints.put("peer", new Endpoint("127.0.0.1", peerReservation.getLocalPort(), "PLAINTEXT"));
         }
         directory = LogDirectory.open(new LogEnvironment(disk, clock, random), data);
         metadata = new ClusterMetadata(store, clock, scheduler, Duration.ofMillis(20));
@@ -142,7 +146,7 @@ public final class BrokerInProcess implements AutoCloseable {
                 scheduler,
                 new NodeRegistration(nodeId, directory.id(), withPeers ? "rack-" + nodeId : null, endpoints, LEASE),
                 new Heard());
-        await(membership.join());
+        Wait.result(membership.join());
         broker = new Broker(
                 new Broker.Config(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2),
                 new Broker.Ports(clock, timers, random, logLevels),
@@ -159,25 +163,33 @@ public final class BrokerInProcess implements AutoCloseable {
                 bounds.fetchNotesBytesMax());
         broker.start();
         network = new CuttableNetwork(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId));
-        if (withPeers) {
+        if (peerReservation != null) {
+            peerReservation.close();
             openPeerListener(Objects.requireNonNull(endpoints.get("peer")).port());
             broker.startReplication(network, membership::brokerEpoch, broker.takePart(membership));
         }
         metadata.start();
-        await(broker.served(membership.registered().version()));
-        await(broker.startGroups(membership::brokerEpoch, () -> true));
+        Wait.result(broker.served(membership.registered().version()));
+        Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
         listener = broker.listener(vertx, "client", "127.0.0.1", port);
-        await(listener.start());
+        clientReservation.close();
+        Wait.result(listener.start());
     }
 
-    /** From {@code first} on, where no outgoing connection can get it before the listener does. */
-    private static int freePort(SystemRandom random, int first) throws IOException {
+    /**
+     * Binds a free port without listening on it, so that a test in another JVM cannot take it while this broker starts.
+     *
+     * @param first the start of a range below the ports of outgoing connections
+     */
+    private static Socket reservePort(SystemRandom random, int first) throws IOException {
         while (true) {
-            int port = first + random.nextInt(11_000);
-            try (ServerSocket free = new ServerSocket(port)) {
-                return free.getLocalPort();
+            Socket reservation = new Socket();
+            try {
+                reservation.bind(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), first + random.nextInt(11_000)));
+                return reservation;
             } catch (BindException taken) {
-                // Another one then.
+                reservation.close();
             }
         }
     }
@@ -201,7 +213,7 @@ public final class BrokerInProcess implements AutoCloseable {
 
     private int openPeerListener(int wanted) {
         peerListener = broker.peerListener(vertx, "peer", "127.0.0.1", wanted);
-        return await(peerListener.start());
+        return Wait.result(peerListener.start());
     }
 
     long brokerEpoch() {
@@ -224,7 +236,7 @@ public final class BrokerInProcess implements AutoCloseable {
 
     /** Returns once all that the metadata assigned to this node up to {@code version} is served. */
     void awaitServed(long version) {
-        await(broker.served(version));
+        Wait.result(broker.served(version));
     }
 
     Vertx vertx() {
@@ -261,25 +273,25 @@ public final class BrokerInProcess implements AutoCloseable {
     /** Stops as SIGTERM does. */
     @Override
     public void close() throws IOException {
-        await(broker.stopGroups());
-        await(listener.stop(Duration.ofSeconds(5)));
+        Wait.result(broker.stopGroups());
+        Wait.result(listener.stop(Duration.ofSeconds(5)));
         if (peerListener != null) {
-            await(peerListener.stop(Duration.ofSeconds(5)));
+            Wait.result(peerListener.stop(Duration.ofSeconds(5)));
         }
         metadata.close();
         membership.close();
-        await(broker.stop(membership.brokerEpoch()));
+        Wait.result(broker.stop(membership.brokerEpoch()));
         // First, since a timer that is due now would find its owner closed, and where no timer can be running.
         CompletableFuture<Void> timersEnded = new CompletableFuture<>();
         scheduler.schedule(Duration.ZERO, () -> {
             scheduler.close();
             timersEnded.complete(null);
         });
-        await(timersEnded);
+        Wait.result(timersEnded);
         owners.forEach(HostedOwner::close);
         endWorkers();
         directory.close();
-        await(vertx.close().toCompletionStage());
+        Wait.result(vertx.close().toCompletionStage());
         if (!uncaught.isEmpty()) {
             throw new AssertionError("uncaught in a thread of the broker", uncaught.get(0));
         }
@@ -317,11 +329,5 @@ public final class BrokerInProcess implements AutoCloseable {
         public void replaced() {
             uncaught.add(new AssertionError("another one has the node id"));
         }
-    }
-
-    private static <T> T await(CompletionStage<T> stage) {
-        return stage.toCompletableFuture()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                .join();
     }
 }

@@ -8,6 +8,7 @@ import io.rowlock.broker.group.InMemoryGroupStore;
 import io.rowlock.broker.partition.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -17,14 +18,9 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Several whole brokers in this process: real disks, real sockets, one store in memory. */
 final class ClusterInProcess implements AutoCloseable {
-
-    private static final long PATIENCE_SECONDS = 100;
 
     private final SystemRandom random = new SystemRandom();
     private final SystemClock clock = new SystemClock();
@@ -60,7 +56,7 @@ final class ClusterInProcess implements AutoCloseable {
 
     /** Has others lead what the node leads; it leaves the in-sync replicas until it registers anew. */
     void handOver(int id) {
-        await(store.handOver(id, node(id).brokerEpoch()));
+        Wait.result(store.handOver(id, node(id).brokerEpoch()));
     }
 
     Path directory(int id) {
@@ -74,15 +70,15 @@ final class ClusterInProcess implements AutoCloseable {
     /** Creates a topic whose partitions all have these replicas, the first of which leads; returns when all serve it. */
     TopicInfo create(int partitions, List<Integer> replicas, Map<String, String> configs) {
         UUID id = random.uuid();
-        await(store.createTopics(List.of(
+        Wait.result(store.createTopics(List.of(
                 new NewTopic(id, "topic-" + topics++, false, Collections.nCopies(partitions, replicas), configs))));
-        long version = await(store.changesSince(0)).version();
+        long version = Wait.result(store.changesSince(0)).version();
         running.values().forEach(each -> each.awaitServed(version));
         return topic(id);
     }
 
     TopicInfo topic(UUID id) {
-        return await(store.changesSince(0)).topics().stream()
+        return Wait.result(store.changesSince(0)).topics().stream()
                 .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElseThrow();
@@ -90,12 +86,6 @@ final class ClusterInProcess implements AutoCloseable {
 
     PartitionInfo partition(UUID topic, int index) {
         return topic(topic).partitions().get(index);
-    }
-
-    static <T extends @Nullable Object> T await(CompletionStage<T> stage) {
-        return stage.toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .join();
     }
 
     @Override

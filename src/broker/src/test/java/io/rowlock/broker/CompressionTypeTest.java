@@ -22,6 +22,7 @@ import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.TimestampType;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,9 +152,7 @@ class CompressionTypeTest extends OnOneBroker {
                 }
             }
         }
-        while (broker().requestBytes() > 0) {
-            Thread.onSpinWait();
-        }
+        Wait.until("the request memory is released", () -> broker().requestBytes() == 0);
         int[] next = new int[producers];
         for (RecordBatch batch : batches(id, 0)) {
             assertThat(batch.baseSequence()).isEqualTo(next[(int) batch.producerId()]++);

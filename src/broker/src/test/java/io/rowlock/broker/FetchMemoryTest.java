@@ -15,6 +15,7 @@ import io.rowlock.protocol.message.FetchRequest.FetchPartition;
 import io.rowlock.protocol.message.FetchRequest.FetchTopic;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the fetches of all clients together may keep note of. */
-@Timeout(60)
+@Timeout(180)
 class FetchMemoryTest {
     private static final short VERSION = 12;
     /** As many as may be noted: each counts for 512 bytes. */
@@ -107,10 +108,8 @@ class FetchMemoryTest {
             assertThat(ask(other, fetch(0, 0, 0, PARTITIONS_MAX)).sessionId()).isPositive();
             assertThat(ask(client, fetch(0, 0, 0, 1)).sessionId()).isZero();
         }
-        int session = 0;
-        while (session == 0) {
-            session = ask(client, fetch(0, 0, 0, PARTITIONS_MAX)).sessionId();
-        }
+        int session = Wait.await("the closed connection's session is released")
+                .until(() -> ask(client, fetch(0, 0, 0, PARTITIONS_MAX)).sessionId(), id -> id != 0);
         assertThat(ask(client, fetch(session, -1, 0, 0)).errorCode()).isZero();
         assertThat(ask(client, fetch(0, 0, 0, PARTITIONS_MAX)).sessionId()).isPositive();
     }

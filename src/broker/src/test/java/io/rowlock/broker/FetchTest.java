@@ -20,6 +20,7 @@ import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -65,17 +66,16 @@ class FetchTest extends OnOneBroker {
         return told;
     }
 
-    private FetchResponse begin(FetchRequest request) throws IOException {
+    private FetchResponse begin(FetchRequest request) {
         return begin(client(), request);
     }
 
     /** The slots of a connection that was closed a moment ago may not be free yet. */
-    private static FetchResponse begin(BrokerClient client, FetchRequest request) throws IOException {
-        FetchResponse response;
-        do {
-            response = client.fetch(request.setSessionId(0).setSessionEpoch(0));
-        } while (response.sessionId() == 0);
-        return response;
+    private static FetchResponse begin(BrokerClient client, FetchRequest request) {
+        return Wait.await("a session slot is free")
+                .until(
+                        () -> client.fetch(request.setSessionId(0).setSessionEpoch(0)),
+                        response -> response.sessionId() != 0);
     }
 
     @Test
@@ -171,6 +171,8 @@ class FetchTest extends OnOneBroker {
     void withoutFreeSlotsThereIsNoSessionUntilAConnectionEnds() throws Exception {
         UUID id = topic(1);
         List<BrokerClient> clients = new ArrayList<>();
+        clients.add(new BrokerClient(broker()));
+        begin(clients.get(0), toFetch(inTopic(id, fetchAt(0, 0))));
         FetchResponse last;
         do {
             BrokerClient each = new BrokerClient(broker());
@@ -182,11 +184,7 @@ class FetchTest extends OnOneBroker {
         for (BrokerClient each : clients) {
             each.close();
         }
-        while (client().fetch(toFetch(inTopic(id, fetchAt(0, 0))).setSessionEpoch(0))
-                        .sessionId()
-                == 0) {
-            Thread.onSpinWait();
-        }
+        begin(toFetch(inTopic(id, fetchAt(0, 0))));
     }
 
     @Test
@@ -292,7 +290,10 @@ class FetchTest extends OnOneBroker {
                 .setSessionEpoch(0)
                 .setTopics(
                         List.of(inTopic(old, fetchAt(0, 0)).setTopic("phoenix").setTopicId(new UUID(0, 0))));
-        FetchResponse full = (FetchResponse) client().ask(ApiKey.FETCH, 12, byName);
+        FetchResponse full = Wait.await("a session slot is free")
+                .until(
+                        () -> (FetchResponse) client().ask(ApiKey.FETCH, 12, byName),
+                        response -> response.sessionId() != 0);
         assertThat(only(full).highWatermark()).isEqualTo(1);
         client().delete(old);
         FetchResponse gone = (FetchResponse) client().ask(ApiKey.FETCH, 12, session(full, 1));
@@ -443,9 +444,7 @@ class FetchTest extends OnOneBroker {
             dying.close();
         }
         client().delete(id);
-        while (openFiles("/held-0") > 0) {
-            Thread.onSpinWait();
-        }
+        Wait.until("the topic's files are closed", () -> openFiles("/held-0") == 0);
     }
 
     private static long openFiles(String part) throws IOException {

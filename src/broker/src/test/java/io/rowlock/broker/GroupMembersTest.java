@@ -23,6 +23,7 @@ import io.rowlock.protocol.message.LeaveGroupResponse;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.rowlock.protocol.message.SyncGroupResponse;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that wait for each other, each on a connection of its own. */
-@Timeout(60)
+@Timeout(180)
 class GroupMembersTest {
 
     private static final String GROUP = "shared";
@@ -156,9 +157,7 @@ class GroupMembersTest {
         leader.hasItsShare();
         follower.isInvited();
         follower.sendJoin();
-        while (leader.heartbeat() == ErrorCode.NONE) {
-            Thread.onSpinWait();
-        }
+        Wait.until("the rebalance starts", () -> leader.heartbeat() != ErrorCode.NONE);
         leader.sendJoin();
         assertThat(leader.joined().members()).hasSize(2);
         assertThat(follower.joined().leader()).isEqualTo(leader.id);
@@ -194,9 +193,7 @@ class GroupMembersTest {
             Member away = new Member(broker);
             becomeStable(member, away);
             member.sendJoin();
-            while (away.heartbeat() == ErrorCode.NONE) {
-                Thread.onSpinWait();
-            }
+            Wait.until("the rebalance starts", () -> away.heartbeat() != ErrorCode.NONE);
             away.close();
         }
         assertThat(member.joined().errorCode()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE.code());

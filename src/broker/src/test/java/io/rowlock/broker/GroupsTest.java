@@ -7,6 +7,7 @@ import io.rowlock.broker.group.InMemoryGroupStore;
 import io.rowlock.broker.partition.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,12 +59,13 @@ class GroupsTest {
             Set<String> read = new HashSet<>();
             try (KafkaConsumer<String, String> one = consumer(broker);
                     KafkaConsumer<String, String> other = consumer(broker)) {
-                while (one.assignment().size() != PARTITIONS / 2
-                        || other.assignment().size() != PARTITIONS / 2
-                        || positions(one) + positions(other) < RECORDS) {
+                Wait.until("each consumer has read half of the partitions", () -> {
                     read(one, read);
                     read(other, read);
-                }
+                    return one.assignment().size() == PARTITIONS / 2
+                            && other.assignment().size() == PARTITIONS / 2
+                            && positions(one) + positions(other) >= RECORDS;
+                });
                 assertThat(read).hasSize(RECORDS);
                 one.commitSync();
                 other.commitSync();
@@ -75,9 +77,10 @@ class GroupsTest {
         try (BrokerInProcess again = start();
                 KafkaConsumer<String, String> late = consumer(again);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", again.bootstrap()))) {
-            while (late.assignment().size() != PARTITIONS) {
+            Wait.until("the consumer has all partitions", () -> {
                 assertThat(late.poll(Duration.ofMillis(100))).isEmpty();
-            }
+                return late.assignment().size() == PARTITIONS;
+            });
             assertThat(positions(late)).isEqualTo(RECORDS);
             assertThat(committed(admin)).isEqualTo(RECORDS);
         }

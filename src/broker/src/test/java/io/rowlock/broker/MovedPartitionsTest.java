@@ -2,7 +2,6 @@ package io.rowlock.broker;
 
 import static io.rowlock.broker.BrokerClient.batch;
 import static io.rowlock.broker.BrokerClient.toProduce;
-import static io.rowlock.broker.ClusterInProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.PartitionId;
@@ -10,13 +9,12 @@ import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.cluster.Reassignment;
 import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.partition.Durability;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,13 +29,6 @@ class MovedPartitionsTest {
 
     @TempDir
     Path data;
-
-    private static void until(String what, BooleanSupplier condition) {
-        for (int tries = 0; !condition.getAsBoolean(); tries++) {
-            assertThat(tries).as("waiting until " + what).isLessThan(10_000);
-            LockSupport.parkNanos(10_000_000);
-        }
-    }
 
     private static boolean produced(ClusterInProcess cluster, int node, TopicInfo topic, int records) {
         try (BrokerClient client = new BrokerClient(cluster.node(node))) {
@@ -55,7 +46,7 @@ class MovedPartitionsTest {
     }
 
     private static void move(ClusterInProcess cluster, TopicInfo topic, Integer... replicas) {
-        await(cluster.store.reassign(
+        Wait.result(cluster.store.reassign(
                 Map.of(new PartitionId(topic.id(), 0), new Reassignment(List.of(replicas), true))));
     }
 
@@ -72,7 +63,7 @@ class MovedPartitionsTest {
     }
 
     private static void awaitMoved(ClusterInProcess cluster, TopicInfo topic, Integer... replicas) {
-        until("it has moved", () -> {
+        Wait.until("it has moved", () -> {
             PartitionInfo now = cluster.partition(topic.id(), 0);
             return !now.isMoving() && now.replicas().equals(List.of(replicas));
         });
@@ -88,12 +79,12 @@ class MovedPartitionsTest {
             awaitMoved(cluster, topic, 2, 3);
             assertThat(records(cluster, 2, topic)).startsWith(before);
             assertThat(records(cluster, 3, topic)).startsWith(before);
-            until("the new leader takes records", () -> produced(cluster, 2, topic, 1));
-            until("the former one has no files", () -> !Files.exists(log(cluster, 1, topic)));
+            Wait.until("the new leader takes records", () -> produced(cluster, 2, topic, 1));
+            Wait.until("the former one has no files", () -> !Files.exists(log(cluster, 1, topic)));
             move(cluster, topic, 1);
             awaitMoved(cluster, topic, 1);
             assertThat(records(cluster, 1, topic)).startsWith(before);
-            until("it takes records again", () -> produced(cluster, 1, topic, 1));
+            Wait.until("it takes records again", () -> produced(cluster, 1, topic, 1));
         }
     }
 

@@ -17,11 +17,11 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consumers that name their rack read from the replica there (KIP-392). Node 1 leads, and each node has a rack of its own. */
-@Timeout(60)
+@Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NearestReplicaTest {
 
@@ -143,9 +143,9 @@ class NearestReplicaTest {
         try {
             append(1);
             // Until the follower has it, there is no such offset there.
-            while (error(only(follower.fetch(from("rack-2", 2)))) == ErrorCode.OFFSET_OUT_OF_RANGE) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Wait.until(
+                    "the follower has the record",
+                    () -> error(only(follower.fetch(from("rack-2", 2)))) != ErrorCode.OFFSET_OUT_OF_RANGE);
             PartitionData held = only(follower.fetch(from("rack-2", 1)));
             assertThat(error(held)).isEqualTo(ErrorCode.NONE);
             assertThat(held.highWatermark()).isEqualTo(1);

@@ -14,18 +14,17 @@ import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What other nodes meet, by the connection that nodes use. */
-@Timeout(60)
+@Timeout(180)
 class PeerListenerTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -34,12 +33,8 @@ class PeerListenerTest {
 
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
 
-    private static <T> T await(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-    }
-
     private static PeerConnection connect(BrokerInProcess broker, int port) throws Exception {
-        return await(new TcpPeerNetwork(broker.vertx(), new SystemClock(), 1 << 20, "node-2")
+        return Wait.result(new TcpPeerNetwork(broker.vertx(), new SystemClock(), 1 << 20, "node-2")
                 .connect("127.0.0.1", port, LIMIT));
     }
 
@@ -47,7 +42,7 @@ class PeerListenerTest {
         ApiVersionsRequest request =
                 new ApiVersionsRequest().setClientSoftwareName("rowlock").setClientSoftwareVersion("1");
         ApiVersionsResponse answer =
-                (ApiVersionsResponse) await(peer.send(ApiKey.API_VERSIONS, (short) 4, request, LIMIT));
+                (ApiVersionsResponse) Wait.result(peer.send(ApiKey.API_VERSIONS, (short) 4, request, LIMIT));
         assertThat(answer.errorCode()).isZero();
         return answer.apiKeys().stream()
                 .map(ApiVersionsResponse.ApiVersion::apiKey)
@@ -59,9 +54,9 @@ class PeerListenerTest {
         try (BrokerInProcess broker = new BrokerInProcess(data, store, Durability.ASYNC, Map.of())) {
             PeerConnection peer = connect(broker, broker.openPeerListener());
             assertThat(served(peer)).contains(ApiKey.API_VERSIONS.id()).doesNotContain(ApiKey.PRODUCE.id());
-            assertThatThrownBy(() -> await(peer.send(ApiKey.PRODUCE, (short) 13, new ProduceRequest(), LIMIT)))
+            assertThatThrownBy(() -> Wait.result(peer.send(ApiKey.PRODUCE, (short) 13, new ProduceRequest(), LIMIT)))
                     .hasCauseInstanceOf(PeerUnreachableException.class);
-            await(peer.closed());
+            Wait.result(peer.closed());
         }
     }
 

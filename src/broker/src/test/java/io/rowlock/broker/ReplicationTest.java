@@ -32,6 +32,7 @@ import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +44,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,13 +67,6 @@ class ReplicationTest {
     private ClusterInProcess cluster(int nodes, Durability durability, Map<String, String> settings)
             throws IOException {
         return new ClusterInProcess(data, nodes, durability, settings);
-    }
-
-    private static void until(String what, BooleanSupplier condition) {
-        for (int tries = 0; !condition.getAsBoolean(); tries++) {
-            assertThat(tries).as("waiting until " + what).isLessThan(10_000);
-            LockSupport.parkNanos(10_000_000);
-        }
     }
 
     private static PartitionProduceResponse produce(
@@ -139,7 +131,7 @@ class ReplicationTest {
             assertThat(cluster.partition(topic.id(), 0).inSyncReplicas()).containsExactlyInAnyOrder(1, 2);
             produceAll(cluster, LEADER, topic, 0, 5);
             cluster.start(3);
-            until(
+            Wait.until(
                     "the follower is in sync",
                     () -> cluster.partition(topic.id(), 0).inSyncReplicas().contains(3));
             produceAll(cluster, LEADER, topic, 0, 1);
@@ -154,14 +146,10 @@ class ReplicationTest {
             produceAll(cluster, LEADER, topic, 0, 5);
             moveLeader(cluster, topic, LEADER);
             PartitionInfo moved = cluster.partition(topic.id(), 0);
-            until("the new leader takes records", () -> {
-                try {
-                    return produce(cluster, moved.leader(), topic, 0, ALL, 1).errorCode() == 0;
-                } catch (IOException e) {
-                    throw new AssertionError(e);
-                }
-            });
-            until("all have them, the former leader too", () -> sameLogs(cluster, topic, 0, 1, 2, 3));
+            Wait.until(
+                    "the new leader takes records",
+                    () -> produce(cluster, moved.leader(), topic, 0, ALL, 1).errorCode() == 0);
+            Wait.until("all have them, the former leader too", () -> sameLogs(cluster, topic, 0, 1, 2, 3));
         }
     }
 
@@ -174,14 +162,10 @@ class ReplicationTest {
             PartitionProduceResponse alone = produce(cluster, LEADER, topic, 0, 1, 3);
             assertThat(alone.errorCode()).isZero();
             moveLeader(cluster, topic, LEADER);
-            until("the new leader takes records", () -> {
-                try {
-                    return produce(cluster, 2, topic, 0, 1, 1).errorCode() == 0;
-                } catch (IOException e) {
-                    throw new AssertionError(e);
-                }
-            });
-            until("the logs agree", () -> sameLogs(cluster, topic, 0, 1, 2));
+            Wait.until(
+                    "the new leader takes records",
+                    () -> produce(cluster, 2, topic, 0, 1, 1).errorCode() == 0);
+            Wait.until("the logs agree", () -> sameLogs(cluster, topic, 0, 1, 2));
         }
     }
 
@@ -194,7 +178,7 @@ class ReplicationTest {
             assertThat(produce(cluster, LEADER, everywhere, 0, 1, 20).errorCode())
                     .isZero();
             produceAll(cluster, LEADER, elsewhere, 0, 20);
-            until("the other follower has them", () -> sameLogs(cluster, everywhere, 0, 1, 2));
+            Wait.until("the other follower has them", () -> sameLogs(cluster, everywhere, 0, 1, 2));
             cluster.node(3).syncs().letGo();
             produceAll(cluster, LEADER, everywhere, 0, 1);
             assertThat(sameLogs(cluster, everywhere, 0, 1, 2, 3)).isTrue();
@@ -215,7 +199,7 @@ class ReplicationTest {
             RecordBatchBuilder zeros = new RecordBatchBuilder(CompressionType.ZSTD).add(1, null, new byte[large]);
             waiting.send(ApiKey.PRODUCE, 13, toProduce(both.id(), 0, ALL, zeros).setTimeoutMs(600_000));
             Path log = cluster.directory(LEADER).resolve(both.name() + "-0/00000000000000000000.log");
-            until("it is in the leader's log", () -> log.toFile().length() > large);
+            Wait.until("it is in the leader's log", () -> log.toFile().length() > large);
             RecordBatchBuilder keyed = new RecordBatchBuilder(CompressionType.NONE).add(1, new byte[1], new byte[1]);
             assertThat(other.produce(toProduce(alone.id(), 0, ALL, keyed)).errorCode())
                     .isZero();
@@ -229,14 +213,15 @@ class ReplicationTest {
             TopicInfo topic = cluster.create(1, List.of(1, 2, 3), Map.of());
             cluster.node(3).cut();
             assertThat(produce(cluster, LEADER, topic, 0, 1, 5).errorCode()).isZero();
-            until("the next leader has them", () -> sameLogs(cluster, topic, 0, 1, 2));
+            Wait.until("the next leader has them", () -> sameLogs(cluster, topic, 0, 1, 2));
             moveLeader(cluster, topic, LEADER);
             assertThat(cluster.partition(topic.id(), 0).leader()).isEqualTo(2);
-            until("it leads", () -> latest(cluster, 2, topic).errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+            Wait.until(
+                    "it leads", () -> latest(cluster, 2, topic).errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
             assertThat(ErrorCode.forCode(latest(cluster, 2, topic).errorCode()))
                     .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE);
             cluster.node(3).heal();
-            until("it knows the end", () -> latest(cluster, 2, topic).offset() == 5);
+            Wait.until("it knows the end", () -> latest(cluster, 2, topic).offset() == 5);
         }
     }
 
@@ -277,7 +262,8 @@ class ReplicationTest {
                         .isEqualTo(new DeleteRecordsPartitionResult().setLowWatermark(3));
             }
             moveLeader(cluster, topic, LEADER);
-            until("the other leads", () -> offset(cluster, 2, topic, EARLIEST).errorCode() == 0);
+            Wait.until(
+                    "the other leads", () -> offset(cluster, 2, topic, EARLIEST).errorCode() == 0);
             assertThat(offset(cluster, 2, topic, EARLIEST).offset()).isEqualTo(3);
         }
     }
@@ -303,15 +289,16 @@ class ReplicationTest {
                 long before = produceKeyed(cluster, LEADER, topic, "other", new byte[600_000]);
                 produceKeyed(cluster, LEADER, topic, "other", new byte[600_000]);
                 produceKeyed(cluster, LEADER, topic, "other", new byte[600_000]);
-                until("it is compacted", () -> cleanedUntil(cluster, LEADER) > before);
+                Wait.until("it is compacted", () -> cleanedUntil(cluster, LEADER) > before);
             }
             cluster.start(2);
-            until(
+            Wait.until(
                     "the follower is in sync",
                     () -> cluster.partition(topic.id(), 0).inSyncReplicas().contains(2));
             long last = produceKeyed(cluster, LEADER, topic, "last", new byte[1]);
             moveLeader(cluster, topic, LEADER);
-            until("the other knows the end", () -> latest(cluster, 2, topic).offset() == last + 1);
+            Wait.until(
+                    "the other knows the end", () -> latest(cluster, 2, topic).offset() == last + 1);
             assertThat(readCompacted(cluster, 2, topic, last)).containsOnlyKeys("other", "last");
         }
     }

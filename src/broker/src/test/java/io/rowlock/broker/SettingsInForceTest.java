@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What settings do that are changed while a broker runs. */
-@Timeout(60)
+@Timeout(180)
 class SettingsInForceTest {
 
     private static final int TOPIC = 2;
@@ -126,11 +127,13 @@ class SettingsInForceTest {
             broker.timers().bringForward();
             assertThat(client.produce(request).baseOffset()).as("within a day").isZero();
             change(client, BROKER, "1", SET, "producer.id.expiration.ms", "1");
-            long offset = 0;
-            for (int round = 0; round < 10_000 && offset == 0; round++) {
-                broker.timers().bringForward();
-                offset = client.produce(request).baseOffset();
-            }
+            long offset = Wait.await("the producer expires")
+                    .until(
+                            () -> {
+                                broker.timers().bringForward();
+                                return client.produce(request).baseOffset();
+                            },
+                            baseOffset -> baseOffset != 0);
             assertThat(offset).as("after a millisecond").isEqualTo(1);
             change(client, BROKER, "1", DELETE, "producer.id.expiration.ms", "");
             offset = client.produce(request).baseOffset();

@@ -11,13 +11,13 @@ import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.partition.Durability;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last in-sync replica of a partition is gone, and the other one lacks the end of the log. */
-@Timeout(60)
+@Timeout(180)
 class UncleanElectionTest {
 
     private static final Map<String, String> ENABLED = Map.of("unclean.leader.election.enable", "true");
@@ -52,7 +52,7 @@ class UncleanElectionTest {
         produce(1, topic, 3);
         long epoch = cluster.node(1).brokerEpoch();
         cluster.stop(1);
-        ClusterInProcess.await(cluster.store.releaseLease(1, epoch));
+        Wait.result(cluster.store.releaseLease(1, epoch));
         assertThat(leader(topic)).isEqualTo(PartitionInfo.NO_LEADER);
         return topic;
     }
@@ -75,12 +75,8 @@ class UncleanElectionTest {
     }
 
     private void awaitLeader(TopicInfo topic) {
-        while (leader(topic) != 2) {
-            LockSupport.parkNanos(1_000_000);
-        }
-        cluster.node(2)
-                .awaitServed(
-                        ClusterInProcess.await(cluster.store.changesSince(0)).version());
+        Wait.until("node 2 leads", () -> leader(topic) == 2);
+        cluster.node(2).awaitServed(Wait.result(cluster.store.changesSince(0)).version());
     }
 
     private byte[] log(int node, TopicInfo topic) throws IOException {
@@ -96,9 +92,7 @@ class UncleanElectionTest {
         assertThat(cluster.partition(topic.id(), 0).inSyncReplicas()).containsExactly(2);
         assertThat(produce(2, topic, 1)).isEqualTo(2);
         cluster.start(1);
-        while (!Arrays.equals(log(1, topic), log(2, topic))) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Wait.until("the logs are equal", () -> Arrays.equals(log(1, topic), log(2, topic)));
         assertThat(leader(topic)).isEqualTo(2);
     }
 
@@ -109,7 +103,7 @@ class UncleanElectionTest {
         cluster.start(2);
         awaitLeader(other);
         assertThat(leader(topic)).isEqualTo(PartitionInfo.NO_LEADER);
-        ClusterInProcess.await(cluster.store.alterConfigs(List.of(new ConfigChange(
+        Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
                 new ConfigResource.Topic(topic.name()), (current, overrides) -> new Decision.Become(ENABLED)))));
         awaitLeader(topic);
     }

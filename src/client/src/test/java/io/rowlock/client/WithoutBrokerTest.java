@@ -31,7 +31,7 @@ class WithoutBrokerTest {
     /** It is asked for no more than there is room for. */
     @Test
     void aStreamIsNotRunThrough() {
-        Producer producer = client.producer(ProducerConfig.defaults().withDeliveryTimeout(Duration.ofSeconds(15)));
+        Producer producer = client.producer(ProducerConfig.defaults().withDeliveryTimeout(Duration.ofSeconds(5)));
         AtomicInteger taken = new AtomicInteger();
         assertThat(catchThrowable(() -> producer.sendAll(Multi.createFrom()
                                 .range(0, 1_000_000)
@@ -42,7 +42,7 @@ class WithoutBrokerTest {
                         .await()
                         .atMost(PATIENCE)))
                 .isInstanceOf(TimedOutException.class)
-                .hasMessageContaining("not delivered within 15000 ms")
+                .hasMessageContaining("not delivered within 5000 ms")
                 .hasMessageContaining("127.0.0.1:1");
         assertThat(taken.get()).isBetween(1, 20_000);
     }

@@ -2,9 +2,9 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.docs.GeneratedParts;
-import io.rowlock.systemtest.docs.MarkdownTable;
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.docs.GeneratedParts;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.project.ProjectLayout;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.connector.Meters.Measurement;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -25,9 +25,9 @@ class ChannelMetricsTest {
         try (Application application = Application.start(config, Reader.class, Meters.class)) {
             Meters meters = application.bean(Meters.class);
             List<Message<Object>> messages = application.bean(Reader.class).next(3);
-            Reader.await(messages.get(0).ack());
-            Reader.await(messages.get(0).ack());
-            Reader.await(messages.get(1).nack(new IllegalStateException("broken")));
+            Wait.result(messages.get(0).ack());
+            Wait.result(messages.get(0).ack());
+            Wait.result(messages.get(1).nack(new IllegalStateException("broken")));
             assertThat(meters.of("messaging.process.duration"))
                     .extracting(
                             each -> each.attribute("messaging.destination.name") + " " + each.attribute("error.type"))
@@ -36,9 +36,9 @@ class ChannelMetricsTest {
                             .mapToDouble(Measurement::value)
                             .sum())
                     .isEqualTo(1);
-            until("the slow one is seen", () -> meters.read("rowlock.channel.oldest") > 0);
-            Reader.await(messages.get(2).ack());
-            until("nothing is slow", () -> meters.read("rowlock.channel.oldest") == 0);
+            Wait.until("the slow one is seen", () -> meters.read("rowlock.channel.oldest") > 0);
+            Wait.result(messages.get(2).ack());
+            Wait.until("nothing is slow", () -> meters.read("rowlock.channel.oldest") == 0);
         }
     }
 

@@ -2,12 +2,12 @@ package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.Topics.numbers;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.connector.OutgoingContract.Writer;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.common.vertx.ContextLocals;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
@@ -48,7 +47,7 @@ abstract class ChannelsContract {
                 all.addAll(reader.acknowledge(1));
             }
             assertThat(all).containsExactlyInAnyOrder((Object[]) numbers(0, 200));
-            until("both are members", () -> topics.members(GROUP).size() == 2);
+            Wait.until("both are members", () -> topics.members(GROUP).size() == 2);
         }
     }
 
@@ -88,7 +87,7 @@ abstract class ChannelsContract {
         try (Application application = Application.start(config, Audience.class)) {
             Audience audience = application.bean(Audience.class);
             topics.write("topic", numbers(waiting, 50));
-            until("both have all", () -> audience.has(numbers(0, 50)));
+            Wait.until("both have all", () -> audience.has(numbers(0, 50)));
         }
     }
 
@@ -120,7 +119,7 @@ abstract class ChannelsContract {
         try (Application application = Application.start(config, Junction.class)) {
             Junction junction = application.bean(Junction.class);
             // Each may come again, since the second channel joins the group of the first.
-            until("both have come", () -> junction.seen().containsAll(List.of("here", "there")));
+            Wait.until("both have come", () -> junction.seen().containsAll(List.of("here", "there")));
         }
     }
 
@@ -155,7 +154,7 @@ abstract class ChannelsContract {
         new Topics(broker).write("topic", "1", "2");
         try (Application application = Application.start(IncomingConfig.of(dialect, broker), TwoSteps.class)) {
             TwoSteps steps = application.bean(TwoSteps.class);
-            until("both have come", () -> steps.seen().size() == 2);
+            Wait.until("both have come", () -> steps.seen().size() == 2);
             assertThat(steps.seen()).containsExactly("1 of 1", "2 of 2");
         }
     }
@@ -179,7 +178,7 @@ abstract class ChannelsContract {
                 IncomingConfig.of(dialect, broker, "batch", "true", "failure-strategy", "dead-letter-queue");
         try (Application application = Application.start(config, Reader.class)) {
             Message<Object> batch = application.bean(Reader.class).next();
-            Reader.await(batch.nack(new IllegalStateException("broken")));
+            Wait.result(batch.nack(new IllegalStateException("broken")));
             String[] failed = numbers(0, ((List<?>) batch.getPayload()).size());
             assertThat(topics.readValues("dead-letter-topic-in", failed.length)).containsExactlyInAnyOrder(failed);
             assertThat(application.isAlive()).isTrue();
@@ -205,12 +204,6 @@ abstract class ChannelsContract {
         return outcomes;
     }
 
-    private static void await(List<CompletableFuture<Void>> outcomes) throws Exception {
-        for (CompletableFuture<Void> outcome : outcomes) {
-            outcome.get(Topics.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        }
-    }
-
     /** Some of what was read before may come again: its commit may not have been kept. */
     private static void awaitAll(Reader reader, String... texts) throws Exception {
         Set<Object> missing = new HashSet<>(List.of(texts));
@@ -227,7 +220,7 @@ abstract class ChannelsContract {
                 Application application = Application.start(circle(first), Writer.class, Reader.class)) {
             Writer writer = application.bean(Writer.class);
             Reader reader = application.bean(Reader.class);
-            await(send(writer, numbers(0, 50)));
+            send(writer, numbers(0, 50)).forEach(Wait::result);
             awaitAll(reader, numbers(0, 25));
             first.close();
             List<CompletableFuture<Void>> meanwhile = send(writer, numbers(50, 100));
@@ -235,27 +228,17 @@ abstract class ChannelsContract {
                     .dataDirectory(data)
                     .port(first.port())
                     .start()) {
-                await(meanwhile);
+                meanwhile.forEach(Wait::result);
                 awaitAll(reader, numbers(25, 100));
                 Topics topics = new Topics(second);
                 assertThat(topics.readValues("topic", 100)).containsExactly(numbers(0, 100));
-                until("all is committed", () -> {
-                    acknowledgeAgain(reader);
+                Wait.until("all is committed", () -> {
+                    reader.acknowledgeArrived();
                     return topics.committed(GROUP, "topic").equals(Map.of(0, 100L));
                 });
                 assertThat(application.isAlive()).isTrue();
                 application.close();
             }
-        }
-    }
-
-    private static void acknowledgeAgain(Reader reader) {
-        try {
-            while (!reader.isEmpty()) {
-                reader.acknowledge(1);
-            }
-        } catch (Exception e) {
-            throw new AssertionError(e);
         }
     }
 
@@ -270,7 +253,7 @@ abstract class ChannelsContract {
                     .dataDirectory(data)
                     .port(away.port())
                     .start()) {
-                await(early);
+                early.forEach(Wait::result);
                 awaitAll(application.bean(Reader.class), numbers(0, 10));
                 assertThat(new Topics(broker).readValues("topic", 10)).containsExactly(numbers(0, 10));
                 application.close();

@@ -3,12 +3,12 @@ package io.rowlock.connector;
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
 import static io.rowlock.connector.Topics.numbers;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,16 +72,16 @@ class CheckpointsTest {
         Map<String, String> config = config(broker, directory);
         try (Application application = Application.start(config, Adder.class)) {
             Adder adder = application.bean(Adder.class);
-            until("all are added", () -> adder.sum().count() == 100);
+            Wait.until("all are added", () -> adder.sum().count() == 100);
             topics.write("topic", "broken", "7");
-            until("the channel ends", () -> !application.isAlive());
+            Wait.until("the channel ends", () -> !application.isAlive());
         }
         assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 100L);
         Map<String, String> again = config(broker, directory);
         again.put("mp.messaging.incoming.in.failure-strategy", "ignore");
         try (Application application = Application.start(again, Adder.class)) {
             Adder adder = application.bean(Adder.class);
-            until("the last is added", () -> adder.sum().count() > 0);
+            Wait.until("the last is added", () -> adder.sum().count() > 0);
             assertThat(adder.sum()).isEqualTo(new Sum(101, 99 * 50 + 7));
         }
     }
@@ -96,10 +96,10 @@ class CheckpointsTest {
             List<Message<Object>> messages = application.bean(Reader.class).next(3);
             CheckpointMetadata.<Sum>fromMessage(messages.get(1)).setNext(new Sum(2, 1), true);
             CheckpointMetadata.<Sum>fromMessage(messages.get(2)).setNext(new Sum(3, 3), true);
-            Reader.await(messages.get(0).ack());
-            Reader.await(messages.get(2).ack());
+            Wait.result(messages.get(0).ack());
+            Wait.result(messages.get(2).ack());
             assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 1L);
-            Reader.await(messages.get(1).ack());
+            Wait.result(messages.get(1).ack());
             assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 3L);
         }
     }

@@ -3,11 +3,11 @@ package io.rowlock.connector;
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
 import static io.rowlock.connector.Topics.numbers;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ class ComingAndGoingTest {
                     Queue<String> other = guest.bean(Worker.class).done();
                     topics.write("topic", numbers(written, written + RECORDS));
                     int expected = written + RECORDS;
-                    until("all is done", () -> {
+                    Wait.until("all is done", () -> {
                         requireGrowth(committed, topics.committed(GROUP, "topic"));
                         return steady.size() + ofGuests.size() + other.size() >= expected;
                     });
@@ -62,7 +62,7 @@ class ComingAndGoingTest {
                     ofGuests.addAll(other);
                 }
             }
-            until("all is committed", () -> {
+            Wait.until("all is committed", () -> {
                 requireGrowth(committed, topics.committed(GROUP, "topic"));
                 return committed.values().stream().mapToLong(Long::longValue).sum() == ROUNDS * RECORDS;
             });

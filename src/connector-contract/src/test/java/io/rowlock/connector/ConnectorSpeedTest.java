@@ -3,16 +3,15 @@ package io.rowlock.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.rowlock.systemtest.docs.MarkdownTable;
-import io.rowlock.systemtest.process.ProjectLayout;
-import io.rowlock.systemtest.process.RowlockProcess;
-import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.tier.LongTier;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,8 +33,10 @@ import org.junit.jupiter.api.Test;
 /**
  * What it costs an application to have messages go from {@code @Outgoing} through a node to {@code @Incoming}, with either connector, in
  * turns. Prints each run, and a table of them all but the first, which warms up; {@code docs/benchmarks.md} has one, and says how to get it.
- * With the few messages that it has otherwise it only shows that they all go round.
+ * By default it sends few messages through an embedded broker, which only shows that they all arrive.
  */
+@LongTier
+@WithRowlock
 class ConnectorSpeedTest {
 
     private static final int MESSAGES = Integer.getInteger("rowlock.connector.messages", 5_000);
@@ -175,20 +176,16 @@ class ConnectorSpeedTest {
     }
 
     @Test
-    void messagesGoRound() throws Exception {
-        Path home = ProjectLayout.workspace().resolve("connector-speed");
-        ServerProcess.deleteTree(home);
-        try (RowlockProcess node = RowlockProcess.in(home, List.of("-Xmx512m"), Map.of())) {
-            node.start();
-            List<Run> others = new ArrayList<>();
-            List<Run> ours = new ArrayList<>();
-            for (int round = 0; round < ROUNDS; round++) {
-                others.add(measure("smallrye-kafka", node.bootstrap(), round));
-                ours.add(measure("rowlock", node.bootstrap(), round));
-            }
-            if (ROUNDS > 1) {
-                System.out.println(table(ours.subList(1, ROUNDS), others.subList(1, ROUNDS)));
-            }
+    void messagesGoRound(EmbeddedBroker broker) throws Exception {
+        String bootstrap = System.getProperty("rowlock.connector.bootstrap", broker.bootstrapServers());
+        List<Run> others = new ArrayList<>();
+        List<Run> ours = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            others.add(measure("smallrye-kafka", bootstrap, round));
+            ours.add(measure("rowlock", bootstrap, round));
+        }
+        if (ROUNDS > 1) {
+            System.out.println(table(ours.subList(1, ROUNDS), others.subList(1, ROUNDS)));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.rowlock.connector;
 
 import io.rowlock.embedded.junit.WithRowlock;
-import io.rowlock.systemtest.docs.MarkdownTable;
+import io.rowlock.testkit.docs.MarkdownTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;

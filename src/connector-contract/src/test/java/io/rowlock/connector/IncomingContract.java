@@ -4,13 +4,13 @@ import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.Topics.header;
 import static io.rowlock.connector.Topics.numbers;
 import static io.rowlock.connector.Topics.text;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.connector.Dialect.Origin;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,8 +40,8 @@ abstract class IncomingContract {
         return Application.start(config, Reader.class);
     }
 
-    private static void untilCommitted(Topics topics, long offset) throws InterruptedException {
-        until(
+    private static void untilCommitted(Topics topics, long offset) {
+        Wait.until(
                 "committed up to " + offset,
                 () -> Long.valueOf(offset)
                         .equals(topics.committed(GROUP, "topic").get(0)));
@@ -75,11 +75,11 @@ abstract class IncomingContract {
             List<Message<Object>> messages = application.bean(Reader.class).next(10);
             for (int i = 9; i >= 0; i--) {
                 if (i != 5) {
-                    Reader.await(messages.get(i).ack());
+                    Wait.result(messages.get(i).ack());
                 }
             }
             untilCommitted(topics, 5);
-            Reader.await(messages.get(5).ack());
+            Wait.result(messages.get(5).ack());
             untilCommitted(topics, 10);
         }
     }
@@ -130,9 +130,9 @@ abstract class IncomingContract {
             Reader reader = application.bean(Reader.class);
             reader.acknowledge(3);
             Message<Object> failing = reader.next();
-            assertThatThrownBy(() -> Reader.await(failing.nack(new IllegalStateException("broken"))))
+            assertThatThrownBy(() -> Wait.result(failing.nack(new IllegalStateException("broken"))))
                     .hasRootCauseMessage("broken");
-            until("the application is not alive", () -> !application.isAlive());
+            Wait.until("the application is not alive", () -> !application.isAlive());
         }
         try (Application application = start(config(broker))) {
             assertThat(application.bean(Reader.class).acknowledge(2))
@@ -147,7 +147,7 @@ abstract class IncomingContract {
         topics.write("topic", numbers(0, 5));
         try (Application application = start(config(broker, "failure-strategy", "ignore"))) {
             for (Message<Object> message : application.bean(Reader.class).next(5)) {
-                Reader.await(message.nack(new IllegalStateException("broken")));
+                Wait.result(message.nack(new IllegalStateException("broken")));
             }
             assertThat(application.isAlive()).isTrue();
         }
@@ -161,7 +161,7 @@ abstract class IncomingContract {
         try (Application application = start(config(broker, "failure-strategy", "dead-letter-queue"))) {
             Reader reader = application.bean(Reader.class);
             reader.acknowledge(3);
-            Reader.await(reader.next().nack(new IllegalStateException("broken", new ArithmeticException("by zero"))));
+            Wait.result(reader.next().nack(new IllegalStateException("broken", new ArithmeticException("by zero"))));
             reader.acknowledge(1);
         }
         ConsumerRecord<byte[], byte[]> letter =
@@ -200,9 +200,9 @@ abstract class IncomingContract {
                 Origin origin = dialect.origin(message);
                 attempts.add(message.getPayload() + " " + origin.headers().getOrDefault("delayed-retry-count", "0"));
                 if (message.getPayload().equals("bad")) {
-                    Reader.await(message.nack(new IllegalStateException("broken")));
+                    Wait.result(message.nack(new IllegalStateException("broken")));
                 } else {
-                    Reader.await(message.ack());
+                    Wait.result(message.ack());
                 }
             }
             assertThat(attempts).containsExactlyInAnyOrder("good 0", "bad 0", "better 0", "bad 1", "bad 2");
@@ -269,7 +269,7 @@ abstract class IncomingContract {
             while (payloads.size() < 50) {
                 Message<Object> message = reader.next();
                 payloads.addAll((List<?>) message.getPayload());
-                Reader.await(message.ack());
+                Wait.result(message.ack());
             }
         }
         assertThat(payloads).containsExactly((Object[]) numbers(0, 50));
@@ -296,16 +296,14 @@ abstract class IncomingContract {
                 Set<Object> all = new HashSet<>(ofOne);
                 for (int written = 100; ofOther.isEmpty(); written += 20) {
                     topics.write("wide", numbers(written, written + 20));
-                    while (all.size() < written + 20) {
-                        if (!one.isEmpty()) {
-                            ofOne.addAll(one.acknowledge(1));
-                        }
-                        if (!other.isEmpty()) {
-                            ofOther.addAll(other.acknowledge(1));
-                        }
+                    int expected = written + 20;
+                    Wait.until(expected + " records are read", () -> {
+                        ofOne.addAll(one.acknowledgeArrived());
+                        ofOther.addAll(other.acknowledgeArrived());
                         all.addAll(ofOne);
                         all.addAll(ofOther);
-                    }
+                        return all.size() >= expected;
+                    });
                 }
                 if (!mayReadTwice()) {
                     assertThat(ofOne).doesNotContainAnyElementsOf(ofOther);

@@ -2,12 +2,12 @@ package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class OrderedProcessingTest {
             if (key == 0) {
                 others.await();
             }
-            byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(record.value());
+            byKey.computeIfAbsent(key, any -> new CopyOnWriteArrayList<>()).add(record.value());
             busy.remove(key);
             if (key != 0) {
                 others.countDown();
@@ -84,7 +85,7 @@ class OrderedProcessingTest {
         Map<String, String> config = ofRowlock(broker, "ordered", "key", "revoke-timeout", "20000");
         try (Application application = Application.start(config, Workers.class)) {
             Workers workers = application.bean(Workers.class);
-            until("all are done", () -> workers.done() == ROUNDS * KEYS);
+            Wait.until("all are done", () -> workers.done() == ROUNDS * KEYS);
             assertThat(workers.byKey()).isEqualTo(expected);
             assertThat(workers.together()).isEmpty();
         }

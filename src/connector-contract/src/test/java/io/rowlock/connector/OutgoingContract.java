@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.connector.Dialect.Target;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,8 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -95,10 +95,6 @@ abstract class OutgoingContract {
         return config;
     }
 
-    private static void await(CompletableFuture<?> outcome) throws Exception {
-        outcome.get(Topics.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    }
-
     @Test
     final void keepsTheOrderAndAcknowledgesWhatIsKept(EmbeddedBroker broker) throws Exception {
         try (Application application = Application.start(config(broker), Writer.class)) {
@@ -107,7 +103,7 @@ abstract class OutgoingContract {
                     .mapToObj(number -> writer.send("value-" + number))
                     .toList();
             for (CompletableFuture<Void> outcome : outcomes) {
-                await(outcome);
+                Wait.result(outcome);
             }
             assertThat(new Topics(broker).readValues("topic", 100))
                     .containsExactlyElementsOf(IntStream.range(0, 100)
@@ -132,7 +128,7 @@ abstract class OutgoingContract {
         Map<String, String> config = config(broker);
         config.remove("mp.messaging.outgoing.out.topic");
         try (Application application = Application.start(config, Writer.class)) {
-            await(application.bean(Writer.class).send("here"));
+            Wait.result(application.bean(Writer.class).send("here"));
         }
         assertThat(new Topics(broker).readValues("out", 1)).containsExactly("here");
     }
@@ -144,7 +140,7 @@ abstract class OutgoingContract {
         Instant time = Instant.ofEpochMilli(1_000_000);
         try (Application application = Application.start(config(broker, "key.serializer", INTEGERS), Writer.class)) {
             Writer writer = application.bean(Writer.class);
-            await(writer.send(
+            Wait.result(writer.send(
                     "value", dialect.metadata(new Target("elsewhere", 7, 2, time, Map.of("name", "content")))));
         }
         ConsumerRecord<byte[], byte[]> record =
@@ -163,7 +159,7 @@ abstract class OutgoingContract {
         Instant time = Instant.ofEpochMilli(1_000_000);
         Object whole = dialect.record(new Target("elsewhere", "key", 2, time, Map.of("name", "content")), "value");
         try (Application application = Application.start(config(broker), Writer.class)) {
-            await(application.bean(Writer.class).send(whole, dialect.metadata(Target.key("another"))));
+            Wait.result(application.bean(Writer.class).send(whole, dialect.metadata(Target.key("another"))));
         }
         ConsumerRecord<byte[], byte[]> record =
                 new Topics(broker).read("elsewhere", 1).get(0);
@@ -178,11 +174,11 @@ abstract class OutgoingContract {
     final void aPairHasTheKeyUnlessTheMessageSaysAnother(EmbeddedBroker broker) throws Exception {
         try (Application application = Application.start(config(broker, "key", "channel's"), Writer.class)) {
             Writer writer = application.bean(Writer.class);
-            await(writer.send(dialect.pair("pair's", "1")));
-            await(writer.send(dialect.pair("pair's", "2"), dialect.metadata(Target.key("message's"))));
-            await(writer.send("3"));
-            await(writer.send(dialect.pair(null, "4")));
-            await(writer.send(dialect.pair("pair's", null)));
+            Wait.result(writer.send(dialect.pair("pair's", "1")));
+            Wait.result(writer.send(dialect.pair("pair's", "2"), dialect.metadata(Target.key("message's"))));
+            Wait.result(writer.send("3"));
+            Wait.result(writer.send(dialect.pair(null, "4")));
+            Wait.result(writer.send(dialect.pair("pair's", null)));
         }
         assertThat(new Topics(broker).read("topic", 5))
                 .extracting(record -> text(record.key()) + "=" + text(record.value()))
@@ -194,8 +190,8 @@ abstract class OutgoingContract {
         broker.createTopic("topic", 4);
         try (Application application = Application.start(config(broker, "partition", "3"), Writer.class)) {
             Writer writer = application.bean(Writer.class);
-            await(writer.send(dialect.pair("a", "1")));
-            await(writer.send(dialect.pair("b", "2")));
+            Wait.result(writer.send(dialect.pair("a", "1")));
+            Wait.result(writer.send(dialect.pair("b", "2")));
         }
         assertThat(new Topics(broker).read("topic", 2))
                 .extracting(ConsumerRecord::partition)
@@ -206,8 +202,8 @@ abstract class OutgoingContract {
     final void aPayloadThatCannotBeWrittenIsNackedAndTheNextOneIsNot(EmbeddedBroker broker) throws Exception {
         try (Application application = Application.start(config(broker), Writer.class)) {
             Writer writer = application.bean(Writer.class);
-            assertThatThrownBy(() -> await(writer.send(5))).isInstanceOf(ExecutionException.class);
-            await(writer.send("text"));
+            assertThatThrownBy(() -> Wait.result(writer.send(5))).isInstanceOf(CompletionException.class);
+            Wait.result(writer.send("text"));
             assertThat(application.isAlive()).isTrue();
         }
         assertThat(new Topics(broker).readValues("topic", 1)).containsExactly("text");
@@ -218,8 +214,9 @@ abstract class OutgoingContract {
         broker.createTopic("topic", 1, Map.of("max.message.bytes", "1000"));
         try (Application application = Application.start(config(broker), Writer.class)) {
             Writer writer = application.bean(Writer.class);
-            assertThatThrownBy(() -> await(writer.send("x".repeat(2_000)))).isInstanceOf(ExecutionException.class);
-            await(writer.send("short"));
+            assertThatThrownBy(() -> Wait.result(writer.send("x".repeat(2_000))))
+                    .isInstanceOf(CompletionException.class);
+            Wait.result(writer.send("short"));
         }
         assertThat(new Topics(broker).readValues("topic", 1)).containsExactly("short");
     }

@@ -1,5 +1,6 @@
 package io.rowlock.connector;
 
+import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,13 +45,14 @@ class Reader {
         List<Object> payloads = new ArrayList<>();
         for (Message<Object> message : next(count)) {
             payloads.add(message.getPayload());
-            await(message.ack());
+            Wait.result(message.ack());
         }
         return payloads;
     }
 
-    static void await(CompletionStage<Void> outcome) throws Exception {
-        outcome.toCompletableFuture().get(Topics.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    /** Acknowledges the messages that have arrived, without waiting for more, and returns their payloads. */
+    List<Object> acknowledgeArrived() throws Exception {
+        return acknowledge(messages.size());
     }
 
     boolean isEmpty() {

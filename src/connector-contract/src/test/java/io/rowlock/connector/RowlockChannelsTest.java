@@ -5,6 +5,7 @@ import static io.rowlock.connector.IncomingConfig.ofRowlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -66,13 +67,13 @@ class RowlockChannelsTest extends ChannelsContract {
         Map<String, String> config = ofRowlock(broker, "broadcast", "true");
         try (Application application = Application.start(config, Pair.class)) {
             Message<String> first = application.bean(Pair.class).nextOfOne();
-            Reader.await(first.ack());
-            Reader.await(first.ack());
+            Wait.result(first.ack());
+            Wait.result(first.ack());
         }
         assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 0L);
         try (Application application = Application.start(config, Pair.class)) {
-            Reader.await(application.bean(Pair.class).nextOfOther().ack());
-            Reader.await(application.bean(Pair.class).nextOfOne().ack());
+            Wait.result(application.bean(Pair.class).nextOfOther().ack());
+            Wait.result(application.bean(Pair.class).nextOfOne().ack());
         }
         assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 1L);
     }
@@ -83,8 +84,8 @@ class RowlockChannelsTest extends ChannelsContract {
         topics.write("topic", "text");
         Map<String, String> config = ofRowlock(broker, "broadcast", "true", "failure-strategy", "dead-letter-queue");
         try (Application application = Application.start(config, Pair.class)) {
-            Reader.await(application.bean(Pair.class).nextOfOne().nack(new IllegalStateException("one")));
-            Reader.await(application.bean(Pair.class).nextOfOther().nack(new IllegalStateException("other")));
+            Wait.result(application.bean(Pair.class).nextOfOne().nack(new IllegalStateException("one")));
+            Wait.result(application.bean(Pair.class).nextOfOther().nack(new IllegalStateException("other")));
             assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly("text");
         }
         assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 1L);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RowlockFailuresTest {
 
     private static void fail(Message<Object> message) throws Exception {
-        Reader.await(message.nack(new IllegalStateException("broken")));
+        Wait.result(message.nack(new IllegalStateException("broken")));
     }
 
     /** The group had committed nothing yet, and begins at the end then. */
@@ -51,7 +52,7 @@ class RowlockFailuresTest {
         try (Application application =
                 Application.start(ofRowlock(broker, "failure-strategy", "dead-letter-queue"), Reader.class)) {
             Message<Object> message = application.bean(Reader.class).next();
-            Reader.await(message.nack(new IllegalStateException("not processed: " + large)));
+            Wait.result(message.nack(new IllegalStateException("not processed: " + large)));
             assertThat(application.isAlive()).isTrue();
         }
         ConsumerRecord<byte[], byte[]> letter =

@@ -2,7 +2,6 @@ package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.Topics.numbers;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.client.Consumer;
@@ -10,6 +9,7 @@ import io.rowlock.client.RebalanceListener;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -106,20 +106,19 @@ class RowlockIncomingTest extends IncomingContract {
         Map<String, String> config = config(broker, "topic", "wide");
         try (Application first = Application.start(config, Dawdler.class)) {
             Dawdler dawdler = first.bean(Dawdler.class);
-            until("the first message is in process", () -> dawdler.seen().size() == 1);
+            Wait.until("the first message is in process", () -> dawdler.seen().size() == 1);
             Set<Object> held = dawdler.seen();
             try (Application second = Application.start(config, Reader.class)) {
                 Reader other = second.bean(Reader.class);
                 Set<Object> ofOther = new HashSet<>(other.acknowledge(1));
                 dawdler.goOn();
                 Set<Object> all = new HashSet<>();
-                while (all.size() < 400) {
-                    if (!other.isEmpty()) {
-                        ofOther.addAll(other.acknowledge(1));
-                    }
+                Wait.until("400 records are read", () -> {
+                    ofOther.addAll(other.acknowledgeArrived());
                     all.addAll(ofOther);
                     all.addAll(dawdler.seen());
-                }
+                    return all.size() >= 400;
+                });
                 ofOther.removeAll(held);
                 assertThat(dawdler.seen()).doesNotContainAnyElementsOf(ofOther);
             }
@@ -140,14 +139,14 @@ class RowlockIncomingTest extends IncomingContract {
         };
         try (Application first = Application.start(config(broker, attributes), Dawdler.class)) {
             Dawdler dawdler = first.bean(Dawdler.class);
-            until("the first message is in process", () -> dawdler.seen().size() == 1);
+            Wait.until("the first message is in process", () -> dawdler.seen().size() == 1);
             attributes[attributes.length - 1] = "a";
             try (Application second = Application.start(config(broker, attributes), Reader.class)) {
                 assertThat(second.bean(Reader.class).acknowledge(3)).containsExactly("0", "1", "2");
             }
             dawdler.goOn();
             topics.write("topic", "last");
-            until("the last one has come", () -> dawdler.seen().contains("last"));
+            Wait.until("the last one has come", () -> dawdler.seen().contains("last"));
             assertThat(dawdler.seen()).containsExactlyInAnyOrder("0", "last");
         }
     }
@@ -225,7 +224,8 @@ class RowlockIncomingTest extends IncomingContract {
             reader.acknowledge(500);
             assertThat(reader.next().getPayload()).isEqualTo("500");
             assertThat(reader.acknowledge(9_499)).endsWith("9999");
-            until("the slow record is told of", () -> application.liveness().contains("topic-0@500"));
+            Wait.until(
+                    "the slow record is told of", () -> application.liveness().contains("topic-0@500"));
             assertThat(application.isAlive()).isTrue();
             assertThat(application.isReady()).isTrue();
         }
@@ -233,7 +233,8 @@ class RowlockIncomingTest extends IncomingContract {
         topics.write("topic", "new");
         try (Application application = Application.start(config, Reader.class)) {
             assertThat(application.bean(Reader.class).acknowledge(2)).containsExactly("500", "new");
-            until("all is committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, 10_001L)));
+            Wait.until(
+                    "all is committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, 10_001L)));
         }
     }
 
@@ -254,18 +255,18 @@ class RowlockIncomingTest extends IncomingContract {
                 while (written - Arrays.stream(read).min().orElseThrow() < 5) {
                     topics.writeToAll("wide", 4, "later");
                     written++;
-                    while (Arrays.stream(read).max().orElseThrow() < written) {
+                    // Read both partitions that stay to their end: an unacknowledged record would delay close().
+                    int end = written;
+                    while (Arrays.stream(read).filter(count -> count == end).count() < 2) {
                         Message<Object> message = one.next();
                         read[dialect.origin(message).partition()]++;
-                        Reader.await(message.ack());
+                        Wait.result(message.ack());
                     }
                 }
                 assertThat(other.isEmpty()).isTrue();
-                while (!one.isEmpty()) {
-                    one.acknowledge(1);
-                }
+                one.acknowledgeArrived();
                 for (Message<Object> message : inProcess) {
-                    Reader.await(message.ack());
+                    Wait.result(message.ack());
                 }
                 assertThat(other.acknowledge(1)).containsExactly("later");
                 // Nothing is left in process there, and the other one has less patience.
@@ -288,12 +289,10 @@ class RowlockIncomingTest extends IncomingContract {
                 Reader other = second.bean(Reader.class);
                 Message<Object> again = other.next();
                 taken = dialect.origin(again).partition();
-                Reader.await(again.ack());
+                Wait.result(again.ack());
                 topics.writeToAll("wide", 4, "more");
-                until("committed by the other", () -> {
-                    while (!other.isEmpty()) {
-                        acknowledge(other);
-                    }
+                Wait.until("committed by the other", () -> {
+                    other.acknowledgeArrived();
                     return Long.valueOf(2)
                             .equals(topics.committed(GROUP, "wide").get(taken));
                 });
@@ -304,17 +303,9 @@ class RowlockIncomingTest extends IncomingContract {
                 next = one.next();
             }
             for (Message<Object> message : late) {
-                Reader.await(message.ack());
+                Wait.result(message.ack());
             }
             assertThat(topics.committed(GROUP, "wide")).containsEntry(taken, 2L);
-        }
-    }
-
-    private static void acknowledge(Reader reader) {
-        try {
-            reader.acknowledge(1);
-        } catch (Exception e) {
-            throw new AssertionError(e);
         }
     }
 }

@@ -3,7 +3,6 @@ package io.rowlock.connector;
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
 import static io.rowlock.connector.Topics.numbers;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,7 +67,7 @@ class RowlockStrategiesTest {
             List<Message<Object>> messages = application.bean(Reader.class).next(25);
             for (int i = 0; i < 25; i++) {
                 assertThat(messages.get(i).getMetadata(Mark.class)).contains(new Mark(i));
-                Reader.await(messages.get(i).ack());
+                Wait.result(messages.get(i).ack());
                 if (i >= 9) {
                     assertThat(topics.committed(GROUP, "topic")).containsEntry(0, (i + 1) / 10 * 10L);
                 }
@@ -125,7 +125,7 @@ class RowlockStrategiesTest {
         try (Application application = Application.start(config, Reader.class, Notes.class)) {
             Notes notes = application.bean(Notes.class);
             Reader reader = application.bean(Reader.class);
-            Reader.await(reader.next().nack(new IllegalStateException("broken")));
+            Wait.result(reader.next().nack(new IllegalStateException("broken")));
             assertThat(application.isAlive()).isTrue();
             List<String> expected = new ArrayList<>();
             for (int offset = 0; offset < 200; offset++) {
@@ -160,7 +160,7 @@ class RowlockStrategiesTest {
             try (Application second = Application.start(config, Reader.class, CommitEach.class)) {
                 assertThat(second.bean(Reader.class).next().getPayload()).isEqualTo("text");
                 for (Message<Object> message : late) {
-                    Reader.await(message.ack());
+                    Wait.result(message.ack());
                 }
                 assertThat(first.isAlive()).isTrue();
             }
@@ -194,15 +194,15 @@ class RowlockStrategiesTest {
         Map<String, String> commits = ofRowlock(broker, "commit-strategy", "broken");
         try (Application application = Application.start(commits, Reader.class, Broken.class)) {
             Message<Object> message = application.bean(Reader.class).next();
-            assertThatThrownBy(() -> Reader.await(message.ack())).hasRootCauseMessage("no commit");
-            until("the channel ends", () -> !application.isAlive());
+            assertThatThrownBy(() -> Wait.result(message.ack())).hasRootCauseMessage("no commit");
+            Wait.until("the channel ends", () -> !application.isAlive());
         }
         Map<String, String> failures = ofRowlock(broker, "failure-strategy", "broken");
         try (Application application = Application.start(failures, Reader.class, Broken.class)) {
             Message<Object> message = application.bean(Reader.class).next();
-            assertThatThrownBy(() -> Reader.await(message.nack(new IllegalArgumentException("not processed"))))
+            assertThatThrownBy(() -> Wait.result(message.nack(new IllegalArgumentException("not processed"))))
                     .hasRootCauseMessage("no way out");
-            until("the channel ends", () -> !application.isAlive());
+            Wait.until("the channel ends", () -> !application.isAlive());
         }
     }
 

@@ -2,11 +2,11 @@ package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.Topics.numbers;
-import static io.rowlock.connector.Topics.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.ChannelRegistry;
 import io.smallrye.reactive.messaging.PausableChannel;
@@ -92,16 +92,19 @@ abstract class SlowReceiversContract {
         try (Application application = Application.start(config, Sink.class)) {
             Sink sink = application.bean(Sink.class);
             sink.take(100);
-            until("some are committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, 100L)));
+            Wait.until(
+                    "some are committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, 100L)));
             Set<String> members = topics.members(GROUP);
             Thread.sleep(13_000);
             assertThat(heapBytes() - before).isLessThan(50 * MEGABYTE);
             assertThat(application.isAlive()).isTrue();
             sink.take(100);
-            until("more are committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, 200L)));
+            Wait.until(
+                    "more are committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, 200L)));
             assertThat(topics.members(GROUP)).isEqualTo(members).hasSize(1);
             sink.take(count);
-            until("all are committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, (long) count)));
+            Wait.until(
+                    "all are committed", () -> topics.committed(GROUP, "topic").equals(Map.of(0, (long) count)));
             assertThat(sink.written())
                     .containsExactlyElementsOf(IntStream.range(0, count).boxed().toList());
         }
@@ -162,7 +165,7 @@ abstract class SlowReceiversContract {
         try (Application application = Application.start(IncomingConfig.of(dialect, broker), OneByOne.class)) {
             OneByOne subscriber = application.bean(OneByOne.class);
             subscriber.begin();
-            until("all have come", () -> subscriber.received().size() >= 1_000);
+            Wait.until("all have come", () -> subscriber.received().size() >= 1_000);
             assertThat(subscriber.received()).containsExactly(numbers(0, 1_000));
         }
     }
@@ -195,14 +198,14 @@ abstract class SlowReceiversContract {
             Reader reader = application.bean(Reader.class);
             Witness witness = application.bean(Witness.class);
             PausableChannel channel = application.bean(ChannelRegistry.class).getPausable("in");
-            until("the witness has all", () -> witness.seen().size() == 10);
+            Wait.until("the witness has all", () -> witness.seen().size() == 10);
             assertThat(channel.isPaused()).isTrue();
             assertThat(reader.isEmpty()).isTrue();
             channel.resume();
             assertThat(reader.acknowledge(10)).containsExactly((Object[]) numbers(0, 10));
             channel.pause();
             topics.write("topic", "later");
-            until("the witness has that, too", () -> witness.seen().size() == 11);
+            Wait.until("the witness has that, too", () -> witness.seen().size() == 11);
             channel.resume();
             assertThat(reader.acknowledge(1)).containsExactly("later");
         }

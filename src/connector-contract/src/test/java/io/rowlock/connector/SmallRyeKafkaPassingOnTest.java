@@ -1,6 +1,9 @@
 package io.rowlock.connector;
 
+import io.rowlock.testkit.tier.LongTier;
+
 /** The connector that the contract was taken from. */
+@LongTier
 class SmallRyeKafkaPassingOnTest extends PassingOnContract {
 
     SmallRyeKafkaPassingOnTest() {

@@ -3,6 +3,7 @@ package io.rowlock.connector;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,17 +39,6 @@ final class Topics {
 
     Topics(EmbeddedBroker broker) {
         config = Map.of("bootstrap.servers", broker.bootstrapServers());
-    }
-
-    /** Waits for something that is to become true by itself. */
-    static void until(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("not within " + PATIENCE + ": " + what);
-            }
-            Thread.sleep(10);
-        }
     }
 
     static @Nullable String text(byte @Nullable [] bytes) {
@@ -116,18 +105,20 @@ final class Topics {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            List<TopicPartition> all = List.of();
-            while (all.isEmpty() && System.nanoTime() - deadline < 0) {
-                all = consumer.partitionsFor(topic).stream()
-                        .map(partition -> new TopicPartition(topic, partition.partition()))
-                        .toList();
-            }
+            List<TopicPartition> all = Wait.await("topic " + topic + " exists")
+                    .until(() -> consumer.partitionsFor(topic), partitions -> !partitions.isEmpty())
+                    .stream()
+                    .map(partition -> new TopicPartition(topic, partition.partition()))
+                    .toList();
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            while (records.size() < count && System.nanoTime() - deadline < 0) {
-                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-            }
+            Wait.await(topic + " has " + count + " records")
+                    .until(
+                            () -> {
+                                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                                return records.size();
+                            },
+                            read -> read >= count);
         }
         if (records.size() != count) {
             throw new AssertionError(topic + " has " + records.size() + " records, not " + count);

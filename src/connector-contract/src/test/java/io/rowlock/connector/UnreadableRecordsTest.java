@@ -2,13 +2,13 @@ package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.GROUP;
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
-import static io.rowlock.connector.Topics.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -115,7 +115,7 @@ class UnreadableRecordsTest {
         config.remove("mp.messaging.incoming.in.value.deserializer");
         try (Application application = Application.start(config, Orders.class)) {
             Orders orders = application.bean(Orders.class);
-            until("the good one came", () -> orders.orders().equals(List.of(new Order("tea", 2))));
+            Wait.until("the good one came", () -> orders.orders().equals(List.of(new Order("tea", 2))));
             assertThat(application.isAlive()).isTrue();
         }
         assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly("no JSON");

@@ -51,7 +51,7 @@ class AssignmentsTest {
         TOPICS.forEach(topic -> partitions.put(topic, random.nextInt(12)));
     }
 
-    @Property
+    @Property(seed = "1")
     void theRangeIsKafkas(@ForAll Random random, @ForAll @IntRange(min = 1, max = 9) int count) {
         drawPartitions(random);
         List<GroupMember> members = members(random, count);
@@ -74,7 +74,7 @@ class AssignmentsTest {
     }
 
     /** Members come and go; after each change the group rebalances until nobody has anything to give up. */
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void nobodyHasWhatAnotherHasAndAllIsSharedInTheEnd(@ForAll Random random) {
         drawPartitions(random);
         List<GroupMember> members = new ArrayList<>(members(random, 1 + random.nextInt(5)));
@@ -138,7 +138,7 @@ class AssignmentsTest {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void membersAndKafkasClientsUnderstandEachOther(@ForAll Random random) {
         Set<String> topics = topics(random);
         Set<TopicPartition> owned = Set.of(

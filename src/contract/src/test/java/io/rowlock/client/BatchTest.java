@@ -43,7 +43,7 @@ class BatchTest {
                 .ofMaxSize(20);
     }
 
-    @Property(tries = 200)
+    @Property(seed = "1", tries = 200)
     void kafkaReadsWhatWasToBeSent(
             @ForAll("records") List<OutgoingRecord> records, @ForAll CompressionType compression) {
         List<PendingRecord> pending =

@@ -2,6 +2,7 @@ package io.rowlock.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,23 +95,25 @@ abstract class BrokerContract {
         return org.apache.kafka.clients.admin.Admin.create(Map.of("bootstrap.servers", bootstrap()));
     }
 
-    final void create(int partitions, Map<String, String> configs) throws ExecutionException, InterruptedException {
+    final void create(int partitions, Map<String, String> configs) {
         create(topic, partitions, configs);
     }
 
-    final void create(String name, int partitions, Map<String, String> configs)
-            throws ExecutionException, InterruptedException {
-        try (var admin = admin()) {
-            admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(configs)))
-                    .all()
-                    .get();
-        } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof InvalidReplicationFactorException)) {
-                throw e;
+    final void create(String name, int partitions, Map<String, String> configs) {
+        Wait.until("topic " + name + " is created", () -> {
+            try (var admin = admin()) {
+                admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(configs)))
+                        .all()
+                        .get();
+                return true;
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof InvalidReplicationFactorException)) {
+                    throw e;
+                }
+                // Apache Kafka takes a broker that stood still for gone, until its next heartbeat.
+                return false;
             }
-            // Apache Kafka takes a broker that stood still for gone, until its next heartbeat.
-            create(name, partitions, configs);
-        }
+        });
     }
 
     static byte[] bytes(Object text) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.TimestampType;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,7 +111,7 @@ abstract class ConsumerContract extends BrokerContract {
                 .map(first -> begin(first.getKey(), first.getValue()))
                 .toList();
         // Whoever begins at the end must have looked for it before more comes.
-        all.forEach(begun -> SteadyStream.until(
+        all.forEach(begun -> Wait.until(
                 "the start is known",
                 () -> begun.consumer().positions().await().atMost(PATIENCE).containsKey(partition(0))));
         produce(100, 110);
@@ -172,7 +173,7 @@ abstract class ConsumerContract extends BrokerContract {
             }
         });
         var end = records.select().first(100).collect().last().subscribeAsCompletionStage();
-        SteadyStream.until("the partition is paused", () -> consumer.paused().equals(Set.of(partition(0))));
+        Wait.until("the partition is paused", () -> consumer.paused().equals(Set.of(partition(0))));
         assertThat(consumer.positions().await().atMost(PATIENCE)).containsExactly(entry(partition(0), 11L));
         consumer.resume(Set.of(partition(0)));
         end.join();
@@ -250,7 +251,7 @@ abstract class ConsumerContract extends BrokerContract {
         String other = topic + "-other";
         admin.createTopics(List.of(wanted, NewTopic.of(other))).await().atMost(PATIENCE);
         admin.createTopics(List.of(wanted.withPartitions(5))).await().atMost(PATIENCE);
-        SteadyStream.until(
+        Wait.until(
                 "the broker knows the topic",
                 () -> admin.topics().await().atMost(PATIENCE).containsAll(Set.of(topic, other)));
         assertThat(admin.describeTopics(List.of(topic, topic + "-missing"))

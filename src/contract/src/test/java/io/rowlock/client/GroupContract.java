@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.rowlock.client.Member.Event;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ abstract class GroupContract extends BrokerContract {
         second.awaitPartitions(PARTITIONS);
         stream.awaitFurther();
         stream.end();
-        SteadyStream.until(
+        Wait.until(
                 "all is read",
                 () -> numbers(first, second).size() >= stream.sentTo(0).size() * PARTITIONS);
         assertAllOnce(stream, numbers(first, second));
@@ -114,7 +115,7 @@ abstract class GroupContract extends BrokerContract {
         numbers.addAll(stockFollower.close());
         last.awaitPartitions(PARTITIONS);
         numbers.addAll(ours.numbers());
-        SteadyStream.until(
+        Wait.until(
                 "all is read",
                 () -> numbers.size() + last.numbers().size() >= stream.sentTo(0).size() * PARTITIONS);
         numbers.addAll(last.numbers());
@@ -149,9 +150,9 @@ abstract class GroupContract extends BrokerContract {
         next.begin();
         asked.join();
         // The group is stable again, without these partitions: whoever did not wait for them would have them by now.
-        SteadyStream.until("the next one is a member", () -> isStable(group().id(), 2));
+        Wait.until("the next one is a member", () -> isStable(group().id(), 2));
         done.complete(null);
-        SteadyStream.until("the next one has its share", () -> story.size() == 3);
+        Wait.until("the next one has its share", () -> story.size() == 3);
         assertThat(story).containsExactly("given up", "got", "got");
         slow.close();
         next.close();
@@ -215,7 +216,7 @@ abstract class GroupContract extends BrokerContract {
                     .all()
                     .get();
         }
-        SteadyStream.until("it is a member again", () -> member.events.size() == 3);
+        Wait.until("it is a member again", () -> member.events.size() == 3);
         assertThat(member.events).extracting(Event::what).containsExactly("assigned", "lost", "assigned");
         assertThat(member.events).allMatch(event -> event.partitions().size() == PARTITIONS);
         member.close();
@@ -261,7 +262,7 @@ abstract class GroupContract extends BrokerContract {
         try (StockProducer producer = new StockProducer(bootstrap(), Map.of())) {
             producer.send(new ProducerRecord<>(topic + "-b", 2, null, bytes("new")));
         }
-        SteadyStream.until("the record is read", () -> member.records().size() == 1);
+        Wait.until("the record is read", () -> member.records().size() == 1);
         member.close();
         curious.close().await().atMost(PATIENCE);
     }

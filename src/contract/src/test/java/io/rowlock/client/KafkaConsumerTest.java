@@ -2,6 +2,7 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ class KafkaConsumerTest extends ConsumerContract {
 
     @Override
     TestServer start(Path home) {
-        return TestServer.kafka(home);
+        return TestServer.kafka();
     }
 
     @Test
@@ -46,7 +47,7 @@ class KafkaConsumerTest extends ConsumerContract {
             // The last commit's marker is behind them, and the open transaction not read.
             Map<TopicPartition, Long> end =
                     Map.of(partition(0), everything.get(60).offset());
-            SteadyStream.until(
+            Wait.until(
                     "the marker is passed",
                     () -> strict.positions().await().atMost(PATIENCE).equals(end));
             assertThat(valid)

@@ -7,6 +7,6 @@ class KafkaGroupTest extends GroupContract {
 
     @Override
     TestServer start(Path home) {
-        return TestServer.kafka(home);
+        return TestServer.kafka();
     }
 }

@@ -1,12 +1,14 @@
 package io.rowlock.client;
 
+import io.rowlock.testkit.tier.LongTier;
 import java.nio.file.Path;
 
 /** The contract with Apache Kafka. */
+@LongTier
 class KafkaProducerTest extends ProducerContract {
 
     @Override
     TestServer start(Path home) {
-        return TestServer.kafka(home);
+        return TestServer.kafka();
     }
 }

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.systemtest.process.KafkaCluster;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,34 +32,26 @@ import org.junit.jupiter.api.Timeout;
 /** A producer and a consumer with three brokers of which one dies, comes back, and leads again. */
 class LeaderMovesTest {
 
-    /** Their lives are too short for the second compiler. */
-    private static final List<String> JVM_OPTIONS = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1");
-
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String TOPIC = "moving";
     private static final int PARTITIONS = 3;
 
-    /** Not a temporary directory, into which a PostgreSQL that runs as another user may not look. */
-    private static Path home(String name) {
-        Path home = ProjectLayout.workspace().resolve(name);
-        ServerProcess.deleteTree(home);
-        return home;
-    }
-
     @Test
     @Timeout(1800)
     void withNodesOfRowlock() throws Exception {
-        try (RowlockCluster cluster = RowlockCluster.direct(home("leader-moves"), 3, JVM_OPTIONS, node -> Map.of())) {
-            // One after the other: a busy machine would have none of three ready in time.
-            cluster.nodes().forEach(ServerProcess::start);
+        try (RowlockCluster cluster = RowlockCluster.direct(
+                TestServers.freshHome("leader-moves"), 3, TestServers.nodeOptions(), node -> Map.of())) {
+            cluster.start();
             check(cluster, cluster.node(1));
         }
     }
 
     @Test
     @Timeout(1800)
+    @LongTier
     void withApacheKafka() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.in(home("leader-moves-kafka"), 3, JVM_OPTIONS, Map.of())) {
+        try (KafkaCluster cluster =
+                KafkaCluster.in(TestServers.freshHome("leader-moves-kafka"), 3, TestServers.kafkaOptions(), Map.of())) {
             cluster.start();
             check(cluster, cluster.nodes().get(0));
         }
@@ -67,7 +60,7 @@ class LeaderMovesTest {
     /** Each record arrives once, and those of a partition in their order. */
     private void check(Brokers cluster, ServerProcess first) throws Exception {
         Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
-        until("the topic is created", cluster, admin -> {
+        awaitWithAdmin("the topic is created", cluster, admin -> {
             admin.createTopics(List.of(new NewTopic(TOPIC, replicas))).all().get();
             return true;
         });
@@ -83,11 +76,11 @@ class LeaderMovesTest {
         SteadyStream stream = new SteadyStream(producer, TOPIC, PARTITIONS);
         stream.awaitFurther();
         // Or there might be nobody to lead in its place.
-        until("all replicas are in sync", cluster, LeaderMovesTest::areInSync);
+        awaitWithAdmin("all replicas are in sync", cluster, LeaderMovesTest::areInSync);
         first.kill();
         stream.awaitFurther();
         first.start();
-        until("node 1 leads again", cluster, LeaderMovesTest::leadsAgain);
+        awaitWithAdmin("node 1 leads again", cluster, LeaderMovesTest::leadsAgain);
         stream.awaitFurther();
         stream.end();
         received.await(stream.sentTo(0).size() * PARTITIONS);
@@ -112,20 +105,21 @@ class LeaderMovesTest {
     }
 
     /** Asks again where a broker has not heard of another one yet, or cannot say anything at the moment. */
-    private static void until(String what, Brokers cluster, Condition condition) {
-        SteadyStream.until(what, () -> {
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-                return condition.holds(admin);
-            } catch (ExecutionException e) {
-                Throwable why = e.getCause();
-                if (why instanceof RetriableException || why instanceof InvalidReplicaAssignmentException) {
-                    return false;
-                }
-                throw new AssertionError(what, e);
-            } catch (InterruptedException e) {
-                throw new AssertionError(what, e);
-            }
-        });
+    private static void awaitWithAdmin(String what, Brokers cluster, Condition condition) {
+        Wait.await(what)
+                .atMost(SteadyStream.PATIENCE)
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> {
+                    try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+                        return condition.holds(admin);
+                    } catch (ExecutionException e) {
+                        Throwable why = e.getCause();
+                        if (why instanceof RetriableException || why instanceof InvalidReplicaAssignmentException) {
+                            return false;
+                        }
+                        throw new AssertionError(what, e);
+                    }
+                });
     }
 
     private static boolean areInSync(Admin admin) throws ExecutionException, InterruptedException {
@@ -151,10 +145,13 @@ class LeaderMovesTest {
             consumer.seekToBeginning(List.of(partition));
             long end =
                     consumer.endOffsets(List.of(partition)).values().iterator().next();
-            SteadyStream.until("all is read", () -> {
-                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
-                return consumer.position(partition) >= end;
-            });
+            Wait.await("all is read")
+                    .atMost(SteadyStream.PATIENCE)
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> {
+                        consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+                        return consumer.position(partition) >= end;
+                    });
         }
         return values;
     }

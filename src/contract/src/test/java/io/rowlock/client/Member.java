@@ -1,5 +1,6 @@
 package io.rowlock.client;
 
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Uni;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -64,11 +65,15 @@ class Member implements RebalanceListener {
         return Uni.createFrom().voidItem();
     }
 
-    List<IncomingRecord> records() {
+    private void requireNoFailure() {
         Throwable why = failure;
         if (why != null) {
             throw new AssertionError(why);
         }
+    }
+
+    List<IncomingRecord> records() {
+        requireNoFailure();
         return List.copyOf(records);
     }
 
@@ -81,8 +86,8 @@ class Member implements RebalanceListener {
     }
 
     void awaitPartitions(int count) {
-        SteadyStream.until("a member has " + count + " partitions", () -> {
-            records();
+        Wait.until("a member has " + count + " partitions", () -> {
+            requireNoFailure();
             return consumer.assignment().size() == count;
         });
     }

@@ -12,12 +12,12 @@ import org.apache.kafka.common.utils.Utils;
 /** Kafka's own client is the judge: a key that went elsewhere would lose its order. */
 class PartitionerTest {
 
-    @Property
+    @Property(seed = "1")
     void theHashIsKafkas(@ForAll @Size(max = 70) byte[] key) {
         assertThat(Murmur2.hash(key)).isEqualTo(Utils.murmur2(key));
     }
 
-    @Property
+    @Property(seed = "1")
     void aKeyHasThePartitionThatKafkasClientGivesIt(
             @ForAll @Size(max = 70) byte[] key, @ForAll @IntRange(min = 1, max = 10_000) int partitions) {
         assertThat(Partitioner.ofKey(key, partitions)).isEqualTo(BuiltInPartitioner.partitionForKey(key, partitions));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -37,14 +38,22 @@ abstract class ProducerContract extends BrokerContract {
                     .toList();
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            long ends = consumer.endOffsets(all).values().stream()
-                    .mapToLong(Long::longValue)
-                    .sum();
+            // With acks=1 the response may precede the move of the high watermark.
+            long ends = Wait.await(count + " records are in the log")
+                    .until(
+                            () -> consumer.endOffsets(all).values().stream()
+                                    .mapToLong(Long::longValue)
+                                    .sum(),
+                            sum -> sum >= count);
             assertThat(ends).as("records in the log").isEqualTo(count);
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            while (records.size() < count && System.nanoTime() - deadline < 0) {
-                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-            }
+            Wait.await(count + " records are read")
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(
+                            () -> {
+                                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                                return records.size();
+                            },
+                            read -> read >= count);
         }
         assertThat(records).hasSize(count);
         return records;

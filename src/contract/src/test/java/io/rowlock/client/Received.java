@@ -2,6 +2,7 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.subscription.Cancellable;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,20 +30,24 @@ final class Received {
 
     /** At least so many. */
     List<IncomingRecord> await(int count) {
-        SteadyStream.until(count + " records of which " + records.size() + " came", () -> {
-            assertThat(failure).isNull();
-            return records.size() >= count;
-        });
+        Wait.await(count + " records are received")
+                .atMost(SteadyStream.PATIENCE)
+                .until(
+                        () -> {
+                            assertThat(failure).isNull();
+                            return records.size();
+                        },
+                        received -> received >= count);
         return all();
     }
 
     Throwable awaitFailure() {
-        SteadyStream.until("the records end with a failure", () -> failure != null);
+        Wait.until("the records end with a failure", () -> failure != null);
         return Objects.requireNonNull(failure);
     }
 
     void awaitEnd() {
-        SteadyStream.until("the records end", () -> complete);
+        Wait.until("the records end", () -> complete);
     }
 
     void cancel() {

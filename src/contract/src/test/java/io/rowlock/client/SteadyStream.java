@@ -2,6 +2,7 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Numbers that are sent without end, in turns to each partition, while something happens to the brokers. */
@@ -54,7 +54,9 @@ final class SteadyStream {
     /** Returns when whatever is under way at this moment is delivered, and more. */
     void awaitFurther() {
         int before = delivered.get();
-        until("records are delivered", () -> sending.isDone() || delivered.get() >= before + 3 * ROUND);
+        Wait.await("records are delivered")
+                .atMost(PATIENCE)
+                .until(() -> sending.isDone() || delivered.get() >= before + 3 * ROUND);
         assertThat(sending).isNotCompletedExceptionally();
     }
 
@@ -70,17 +72,5 @@ final class SteadyStream {
                 .filter(number -> number % partitions == partition)
                 .boxed()
                 .toList();
-    }
-
-    static void until(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - deadline).as(what).isNegative();
-            try {
-                Thread.sleep(50);
-            } catch (InterruptedException e) {
-                throw new AssertionError(what, e);
-            }
-        }
     }
 }

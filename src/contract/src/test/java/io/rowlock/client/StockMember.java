@@ -1,5 +1,6 @@
 package io.rowlock.client;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class StockMember {
     }
 
     void awaitPartitions(int count) {
-        SteadyStream.until("a stock member has " + count + " partitions", () -> {
+        Wait.until("a stock member has " + count + " partitions", () -> {
             if (reading.isCompletedExceptionally()) {
                 reading.join();
             }

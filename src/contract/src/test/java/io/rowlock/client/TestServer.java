@@ -2,8 +2,9 @@ package io.rowlock.client;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.systemtest.process.KafkaProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** A broker that a contract runs against. It deletes nothing for its age: some tests write records of 1970. */
@@ -20,7 +21,7 @@ interface TestServer extends AutoCloseable {
     /** Rowlock in this process. */
     static TestServer embedded(Path data) {
         return new TestServer() {
-            private EmbeddedBroker broker = start(0);
+            private EmbeddedBroker broker = start(FreePorts.take());
 
             private EmbeddedBroker start(int port) {
                 return EmbeddedBroker.builder()
@@ -50,9 +51,9 @@ interface TestServer extends AutoCloseable {
     }
 
     /** Apache Kafka, which is killed where it is to restart. */
-    static TestServer kafka(Path home) {
+    static TestServer kafka() {
         Map<String, String> settings = Map.of("group.initial.rebalance.delay.ms", "0", "log.retention.ms", "-1");
-        KafkaProcess kafka = KafkaProcess.in(home, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), settings);
+        KafkaProcess kafka = TestServers.kafka("contract", settings);
         kafka.start();
         return new TestServer() {
             @Override

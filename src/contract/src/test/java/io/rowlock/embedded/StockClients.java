@@ -1,7 +1,9 @@
 package io.rowlock.embedded;
 
 import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,6 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,8 +23,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** What an application does with Kafka's own clients at their defaults. */
 public final class StockClients {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private StockClients() {}
 
@@ -58,15 +57,10 @@ public final class StockClients {
     /** The next {@code count} values. */
     public static List<String> next(KafkaConsumer<String, String> consumer, int count) {
         List<String> values = new ArrayList<>();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (values.size() < count) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("only " + values + " came, not " + count);
-            }
-            for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
-                values.add(record.value());
-            }
-        }
+        Wait.await(count + " values are received").untilAsserted(() -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            assertThat(values).hasSizeGreaterThanOrEqualTo(count);
+        });
         return values;
     }
 

@@ -2,7 +2,7 @@ package io.rowlock.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

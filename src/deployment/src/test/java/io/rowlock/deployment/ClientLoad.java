@@ -2,6 +2,7 @@ package io.rowlock.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,10 @@ final class ClientLoad implements AutoCloseable {
         this.bootstrap = bootstrap;
         this.topic = topic;
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
-            Machine.until("the topic is there", () -> isCreated(admin, topic));
+            Wait.await("the topic is there")
+                    .atMost(Machine.PATIENCE)
+                    .pollInterval(Machine.PAUSE)
+                    .until(() -> isCreated(admin, topic));
         }
         producer.start();
         consumer.start();
@@ -129,20 +133,28 @@ final class ClientLoad implements AutoCloseable {
         int written = acknowledged.size();
         int read = received.size();
         long committed = commits.get();
-        Machine.until("records are written, read and committed", () -> {
-            assertThat(failures).isEmpty();
-            return acknowledged.size() > written + 100 && received.size() > read + 100 && commits.get() > committed;
-        });
+        Wait.await("records are written, read and committed")
+                .atMost(Machine.PATIENCE)
+                .pollInterval(Machine.PAUSE)
+                .until(() -> {
+                    assertThat(failures).isEmpty();
+                    return acknowledged.size() > written + 100
+                            && received.size() > read + 100
+                            && commits.get() > committed;
+                });
     }
 
     /** Ends the producer and compares: every record that was acknowledged is read once, in its place. Returns how many there were. */
     int finish() throws InterruptedException {
         produced = true;
         producer.join();
-        Machine.until("all that was acknowledged is read", () -> {
-            assertThat(failures).isEmpty();
-            return received.size() >= acknowledged.size();
-        });
+        Wait.await("all that was acknowledged is read")
+                .atMost(Machine.PATIENCE)
+                .pollInterval(Machine.PAUSE)
+                .until(() -> {
+                    assertThat(failures).isEmpty();
+                    return received.size() >= acknowledged.size();
+                });
         assertThat(received).isEqualTo(acknowledged);
         return acknowledged.size();
     }

@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresServer;
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.rowlock.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.process.FreePorts;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +37,7 @@ final class ContainerNode extends ServerProcess {
                 "-Drowlock.listeners.external.host=127.0.0.1",
                 "-Drowlock.listeners.external.port=" + ports.get(2),
                 "-Drowlock.listeners.external.advertised-port=" + environment.get("ROWLOCK_LISTENERS_EXTERNAL_PORT"),
+                "-Drowlock.database.start-timeout=2m",
                 "-Dquarkus.http.port=" + ports.get(3),
                 "-jar",
                 ProjectLayout.nodeJar().toString()));

@@ -3,10 +3,12 @@ package io.rowlock.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.testkit.docker.DockerEngine;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** {@code docker/Dockerfile} as it stands, on a base image made of this machine's own Java, used as an operator uses it. */
 @Timeout(3_600)
+@LongTier
 class ImageTest {
     private static final int NODES = 3;
     private static final String ONLY_WITH_THE_CACHE = "-XX:AOTMode=on";
@@ -147,10 +150,13 @@ class ImageTest {
     }
 
     private static void awaitReady(int node, List<Integer> ports) {
-        Machine.until("node " + node + " is ready", () -> {
-            containers().assertRuns("replaced-" + node);
-            return Machine.isUp(ports.get(3 * node + 2), "/q/health/ready");
-        });
+        Wait.await("node " + node + " is ready")
+                .atMost(Machine.PATIENCE)
+                .pollInterval(Machine.PAUSE)
+                .until(() -> {
+                    containers().assertRuns("replaced-" + node);
+                    return Machine.isUp(ports.get(3 * node + 2), "/q/health/ready");
+                });
     }
 
     /** A node of several, in this machine's own network, and there on loopback alone. */
@@ -166,6 +172,7 @@ class ImageTest {
                 Map.entry("QUARKUS_DATASOURCE_JDBC_URL", postgres.url()),
                 Map.entry("QUARKUS_DATASOURCE_USERNAME", postgres.user()),
                 Map.entry("QUARKUS_DATASOURCE_PASSWORD", postgres.password()),
+                Map.entry("ROWLOCK_DATABASE_START_TIMEOUT", "2m"),
                 Map.entry("ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR", "3"),
                 Map.entry("ROWLOCK_BROKER_MIN_INSYNC_REPLICAS", "2"));
         return Stream.concat(

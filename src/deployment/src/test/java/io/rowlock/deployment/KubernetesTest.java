@@ -13,7 +13,8 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,10 +155,16 @@ class KubernetesTest {
             for (V1Probe probe :
                     List.of(container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())) {
                 String path = probe.getHttpGet().getPath();
-                Machine.until(path + " is answered", () -> Machine.isUp(pod.httpPort(), path));
+                Wait.await(path + " is answered")
+                        .atMost(Machine.PATIENCE)
+                        .pollInterval(Machine.PAUSE)
+                        .until(() -> Machine.isUp(pod.httpPort(), path));
             }
             // It is ready before it says so.
-            Machine.until("it is node 0", () -> pod.standardOutput().contains("Rowlock node 0"));
+            Wait.await("it is node 0")
+                    .atMost(Machine.PATIENCE)
+                    .pollInterval(Machine.PAUSE)
+                    .until(() -> pod.standardOutput().contains("Rowlock node 0"));
             pod.assertKnowsItsSettings();
 
             assertThat(CommandResult.of(List.of("kcat", "-m", "60", "-b", pod.bootstrap(), "-L"), "")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -16,13 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** What these tests ask of the machine that they run on. */
 final class Machine {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    /** Timeout of waits for containers and nodes, which start slowly on a loaded machine. */
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    /** Poll interval of waits that run a command or send a request. */
+    static final Duration PAUSE = Duration.ofMillis(100);
+
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -68,24 +70,5 @@ final class Machine {
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted", e);
         }
-    }
-
-    /** Returns as soon as the condition holds; {@code what} is for who reads that it never did. */
-    static void until(String what, BooleanSupplier condition) {
-        if (!becomesTrue(condition)) {
-            throw new AssertionError("not within " + PATIENCE + ": " + what);
-        }
-    }
-
-    /** Whether the condition holds within ten minutes; returns as soon as it does. */
-    static boolean becomesTrue(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                return false;
-            }
-            LockSupport.parkNanos(PAUSE.toNanos());
-        }
-        return true;
     }
 }

@@ -3,6 +3,7 @@ package io.rowlock.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.docker.DockerEngine;
+import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,10 +53,13 @@ final class NodeContainers {
 
     /** Returns when the image's own check says so. */
     void awaitHealthy(String name) {
-        Machine.until(name + " is healthy", () -> {
-            assertRuns(name);
-            return engine.docker("inspect", "--format={{.State.Health.Status}}", name)
-                    .equals("healthy");
-        });
+        Wait.await(name + " is healthy")
+                .atMost(Machine.PATIENCE)
+                .pollInterval(Machine.PAUSE)
+                .until(() -> {
+                    assertRuns(name);
+                    return engine.docker("inspect", "--format={{.State.Health.Status}}", name)
+                            .equals("healthy");
+                });
     }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ImageJava;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.testkit.docker.DockerEngine;
 import io.rowlock.testkit.docker.NoDockerException;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,31 +3,31 @@ package io.rowlock.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.protocol.record.InvalidRecordsException;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a compacted log; see {@link CompactionSimulation} for what must hold. */
+@BothTiers
 class CompactionSimulationTest {
-
-    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
-    void keepsWhatKafkaKeepsAcrossCrashes(@ForAll long seed) throws IOException, InvalidRecordsException {
-        new CompactionSimulation(seed).run(80);
-    }
+    private static final int HISTORIES = Tier.choose(80, 500);
 
     @Test
-    void historiesCompactAndCrash() throws IOException, InvalidRecordsException {
+    void keepsWhatKafkaKeepsAcrossCrashes() throws IOException, InvalidRecordsException {
         int compactions = 0;
         int crashes = 0;
-        for (int seed = 0; seed < 50; seed++) {
+        for (int seed = 0; seed < HISTORIES; seed++) {
             CompactionSimulation history = new CompactionSimulation(seed);
-            history.run(80);
+            try {
+                history.run(80);
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError("seed " + seed, e);
+            }
             compactions += history.compactions();
             crashes += history.crashes();
         }
-        assertThat(compactions).isGreaterThan(200);
-        assertThat(crashes).isGreaterThan(100);
+        assertThat(compactions).isGreaterThan(4 * HISTORIES);
+        assertThat(crashes).isGreaterThan(2 * HISTORIES);
     }
 }

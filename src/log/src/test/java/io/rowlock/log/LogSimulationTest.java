@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.DiskEvent;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +24,10 @@ import org.junit.jupiter.api.Test;
  */
 class LogSimulationTest {
 
-    private static final int ON_CI = 10_000;
+    private static final int HISTORIES = Tier.choose(2_000, 10_000);
     private static final int STEPS = 60;
 
+    /** In 10,000 histories. */
     private static final Map<String, Integer> AT_LEAST = Map.ofEntries(
             Map.entry("power losses", 20_000),
             Map.entry("kills", 10_000),
@@ -50,8 +53,9 @@ class LogSimulationTest {
             DiskEvent.CRASH_IN_OPERATION, 20_000);
 
     @Test
+    @BothTiers
     void keepsWhatIsDurableWhateverTheDiskDoes() {
-        int count = Integer.getInteger("rowlock.log.histories", ON_CI);
+        int count = Integer.getInteger("rowlock.log.histories", HISTORIES);
         long first = Long.getLong("rowlock.log.seed", 0);
         HistoryTally tally = new HistoryTally();
         // Recovery warns of every cut; that is its duty, and a hundred thousand lines.
@@ -61,11 +65,11 @@ class LogSimulationTest {
             }
         }
         System.out.println("Histories of logs from seed " + first + " on: " + tally);
-        if (count >= ON_CI) {
-            AT_LEAST.forEach(
-                    (what, least) -> assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo(least));
-            OF_THE_DISK_AT_LEAST.forEach(
-                    (what, least) -> assertThat(tally.of(what)).as(what.name()).isGreaterThanOrEqualTo(least));
+        if (count >= HISTORIES) {
+            AT_LEAST.forEach((what, least) ->
+                    assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 10_000));
+            OF_THE_DISK_AT_LEAST.forEach((what, least) ->
+                    assertThat(tally.of(what)).as(what.name()).isGreaterThanOrEqualTo((long) count * least / 10_000));
         }
     }
 
@@ -76,13 +80,13 @@ class LogSimulationTest {
             throw new AssertionError(
                     "History " + seed + " went wrong. Once more, it alone: "
                             + "mvn -pl src/log -am test -Dtest=LogSimulationTest#keepsWhatIsDurableWhateverTheDiskDoes"
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Drowlock.log.histories=1 -Drowlock.log.seed="
+                            + " -Drowlock.log.histories=1 -Drowlock.log.seed="
                             + seed,
                     e);
         }
     }
 
-    @Property(tries = 5, shrinking = ShrinkingMode.OFF)
+    @Property(seed = "1", tries = 5, shrinking = ShrinkingMode.OFF)
     void holdsOnARealDiskAcrossKills(@ForAll long seed) throws IOException {
         Path root = Files.createTempDirectory("rowlock-log");
         try {

@@ -10,6 +10,7 @@ import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SyncGate;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -25,7 +26,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -200,13 +200,13 @@ class OpenFilesTest {
         disk.setFaults(new DiskFaults(0, 1000));
         SyncGate.Hold first = disk.holdSyncs(file.path());
         FutureTask<Boolean> closing = start(() -> file.tryClose(true)).task();
-        until(() -> first.waiting() == 1);
+        Wait.until("the first sync is held", () -> first.waiting() == 1);
         SyncGate.Hold second = disk.holdSyncs(file.path());
         Started syncing = start(() -> {
             file.sync();
             return true;
         });
-        until(() -> syncing.thread().getState() == Thread.State.BLOCKED);
+        Wait.until("the second sync is blocked", () -> syncing.thread().getState() == Thread.State.BLOCKED);
         first.close();
         assertThat(closing.get()).isTrue();
         disk.setFaults(DiskFaults.NONE);
@@ -224,12 +224,6 @@ class OpenFilesTest {
         thread.setDaemon(true);
         thread.start();
         return new Started(thread, task);
-    }
-
-    private static void until(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(1);
-        }
     }
 
     @Test

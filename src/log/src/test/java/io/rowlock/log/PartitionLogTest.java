@@ -19,6 +19,7 @@ import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SyncGate;
+import io.rowlock.testkit.wait.Wait;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -406,9 +407,7 @@ class PartitionLogTest {
         });
         try (SyncGate.Hold hold = disk.holdSyncs(LogFiles.index(DIRECTORY, 0))) {
             new Thread(cut).start();
-            while (hold.waiting() == 0 && !cut.isDone()) {
-                Thread.onSpinWait();
-            }
+            Wait.until("the truncation is held or done", () -> hold.waiting() > 0 || cut.isDone());
             assertThat(hold.waiting()).isEqualTo(1);
             assertThat(read(log, 0, 4, 4 * BATCH)).isEqualTo(4 * BATCH);
         }

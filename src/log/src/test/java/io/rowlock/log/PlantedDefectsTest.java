@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The histories of {@link LogSimulationTest} find each of these defects, long before they are through. */
 class PlantedDefectsTest {
 
-    /** Of the 10,000 that every build goes through. */
+    /** {@link LogSimulationTest} runs these without a defect in both tiers. */
     private static final int HISTORIES = 2_000;
 
     private final QuietLog quiet = new QuietLog("io.rowlock.log");

@@ -135,7 +135,7 @@ class RetentionTest {
         assertThat(firstKept(log, 30, UNLIMITED, 100)).isEqualTo(20);
     }
 
-    @Property(tries = 500)
+    @Property(seed = "1", tries = 500)
     void whatGoesIsAlwaysAFirstPartThatMayGoAndIsAsLongAsItCanBe(
             @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 50) Integer> sizes,
             @ForAll @LongRange(min = 0, max = 80) long highWatermark,

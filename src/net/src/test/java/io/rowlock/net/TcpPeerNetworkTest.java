@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -330,19 +331,17 @@ class TcpPeerNetworkTest {
             pair.out.writeInt(90 << 20);
             pair.out.write(new byte[10_000]);
             CompletionStage<ApiMessage> limited = pair.fetch(Duration.ofMillis(500));
-            while (!limited.toCompletableFuture().isDone()) {
-                assertThat(budget.used()).isLessThan(100_000);
-                pair.serving.setSoTimeout(10);
-                try {
-                    pair.in.read();
-                } catch (SocketTimeoutException e) {
-                    assertThat(sent.toCompletableFuture().isDone()
-                                    && !limited.toCompletableFuture().isDone())
-                            .isFalse();
-                }
-            }
+            Awaitility.await("the second request times out")
+                    .atMost(LONG)
+                    .pollInterval(Duration.ofMillis(10))
+                    .dontCatchUncaughtExceptions()
+                    .until(() -> {
+                        assertThat(budget.used()).isLessThan(100_000);
+                        return limited.toCompletableFuture().isDone();
+                    });
             unreachable(sent);
-            unreachable(limited);
+            // The timeout closed the connection, not the announced length.
+            assertThat(unreachable(limited)).hasMessageContaining("did not answer Fetch v18 within 500 ms");
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -190,9 +191,11 @@ class TcpServerTest {
             send(one.getOutputStream(), large);
             Exchange written = requests.take();
             send(other.getOutputStream(), large);
-            while (budget.waiting() == 0) {
-                Thread.sleep(1);
-            }
+            Awaitility.await("a connection waits for memory")
+                    .atMost(Duration.ofSeconds(30))
+                    .pollInterval(Duration.ofMillis(10))
+                    .dontCatchUncaughtExceptions()
+                    .until(() -> budget.waiting() > 0);
             written.frame().release();
             Exchange next = requests.take();
             next.frame().release();

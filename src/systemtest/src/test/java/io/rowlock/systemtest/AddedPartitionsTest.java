@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -156,7 +157,7 @@ class AddedPartitionsTest {
                 Clients.done(producer.send(new ProducerRecord<>(topic, partition, null, new byte[] {1})));
             }
             Set<Integer> seen = new HashSet<>();
-            Clients.until("a record of each partition", () -> {
+            Wait.until("a record of each partition", () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> seen.add(record.partition()));
                 return seen.size() == 3;
             });

@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +72,7 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
     void createPartitions() {
         Clients.done(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(5)))
                 .all());
-        Clients.until("five partitions", () -> description(topic).partitions().size() == 5);
+        Wait.until("five partitions", () -> description(topic).partitions().size() == 5);
     }
 
     void deleteTopics() {
@@ -187,7 +188,7 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry("retention.ms", "7000"), AlterConfigOp.OpType.SET);
         Clients.done(
                 admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all());
-        Clients.until(
+        Wait.until(
                 "the new value",
                 () -> AdminReadTest.topicConfig(admin, topic, "retention.ms").equals("7000"));
     }
@@ -257,11 +258,11 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         String its = group + "-members";
         try (GroupMember member =
                 GroupMember.join(server, its, List.of(topic), Map.of("group.instance.id", "one"), (c, r) -> {})) {
-            Clients.until("its partitions", () -> member.held().size() == 2);
+            Wait.until("its partitions", () -> member.held().size() == 2);
             String before = member.memberId();
             Clients.done(admin.removeMembersFromConsumerGroup(its, new RemoveMembersFromConsumerGroupOptions())
                     .all());
-            Clients.until("another id", () -> !member.memberId().equals(before));
+            Wait.until("another id", () -> !member.memberId().equals(before));
         }
     }
 

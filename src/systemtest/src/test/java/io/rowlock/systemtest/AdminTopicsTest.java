@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -213,10 +214,9 @@ class AdminTopicsTest {
     }
 
     private void awaitGone(String topic) {
-        long deadline = System.nanoTime() + Clients.PATIENCE.toNanos();
-        while (Clients.get(admin.listTopics().names()).contains(topic)) {
-            assertThat(System.nanoTime()).as("deadline for the end of " + topic).isLessThan(deadline);
-        }
+        Wait.until(
+                topic + " is deleted",
+                () -> !Clients.get(admin.listTopics().names()).contains(topic));
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The backup of a whole cluster as docs/operations.md tells: PostgreSQL first, then node after node, while clients go on. */
+@LongTier
 class BackupTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));
     private static final int PARTITIONS = REPLICAS.size();
@@ -58,7 +61,7 @@ class BackupTest {
     @Test
     @Timeout(1800)
     void aLostClusterIsBackWithAllThatWasAcknowledgedBeforeTheBackup() {
-        Path backup = Target.freshHome("backup-copies");
+        Path backup = TestServers.freshHome("backup-copies");
         PostgresServer postgres = cluster.processes().postgres();
         String topic = Clients.topic(cluster, "kept", REPLICAS, TWO_IN_SYNC);
         List<TopicPartition> partitions = Clients.partitions(topic, PARTITIONS);

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.Brokers;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,8 +14,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -99,17 +98,8 @@ final class Clients {
         for (int p = 0; p < partitions; p++) {
             all.put(new TopicPartition(topic, p), OffsetSpec.latest());
         }
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                done(admin.listOffsets(all).all());
-                return;
-            } catch (AssertionError notYet) {
-                if (System.nanoTime() > deadline) {
-                    throw notYet;
-                }
-            }
-        }
+        Wait.await("every partition of " + topic + " has a leader")
+                .untilAsserted(() -> done(admin.listOffsets(all).all()));
     }
 
     /** The value of a client's future; its failure as the cause of an {@link AssertionError}. */
@@ -148,22 +138,6 @@ final class Clients {
             throw e;
         }
         throw new AssertionError("was expected to fail");
-    }
-
-    /** Returns as soon as the condition holds; {@code what} is for who reads that it never did. */
-    static void until(String what, BooleanSupplier condition) {
-        until(what, Duration.ofMillis(5), condition);
-    }
-
-    /** As {@link #until(String, BooleanSupplier)}, for a condition that is not for nothing to ask: {@code pause} between two questions. */
-    static void until(String what, Duration pause, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("not within " + PATIENCE + ": " + what);
-            }
-            LockSupport.parkNanos(pause.toNanos());
-        }
     }
 
     /** What a group has committed, as offsets alone. */

@@ -6,6 +6,10 @@ import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,14 +22,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -39,13 +47,14 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, TestExecutionExceptionHandler {
     static final int NODES = 3;
     private static final int SLOTS = 64;
-    /** Nodes of tests live for so short that compiling their code well takes more than it saves. */
-    private static final List<String> JVM_OPTIONS = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    /** Each query opens a connection, for which PostgreSQL starts a process. */
+    private static final Duration QUERY_INTERVAL = Duration.ofMillis(100);
 
     private final String name;
     private final boolean linked;
     private final int size;
     private final IntFunction<Map<String, String>> ownSettings;
+    private Supplier<Path> jar = ProjectLayout::nodeJar;
     private @Nullable RowlockCluster processes;
 
     private Cluster(String name, boolean linked, int size, IntFunction<Map<String, String>> ownSettings) {
@@ -70,6 +79,13 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         return new Cluster(name, false, size, id -> Map.of());
     }
 
+    /** As {@link #direct(String)}, with nodes that first start from another jar. */
+    static Cluster running(String name, Supplier<Path> jar) {
+        Cluster cluster = direct(name);
+        cluster.jar = jar;
+        return cluster;
+    }
+
     /** Whose nodes reach each other and PostgreSQL over links that can be cut; {@code name} is that of its directory. */
     static Cluster linked(String name) {
         return linked(name, id -> Map.of());
@@ -83,14 +99,32 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
     @Override
     public void beforeAll(ExtensionContext context) {
         assumeTrue(Target.current() == Target.ROWLOCK);
+        Path firstJar = jar.get();
         processes = linked
-                ? RowlockCluster.linked(Target.freshHome(name), size, JVM_OPTIONS, this::settings)
-                : RowlockCluster.direct(Target.freshHome(name), size, JVM_OPTIONS, this::settings);
+                ? RowlockCluster.linked(TestServers.freshHome(name), size, TestServers.nodeOptions(), this::settings)
+                : RowlockCluster.direct(TestServers.freshHome(name), size, TestServers.nodeOptions(), this::settings);
+        processes.nodes().forEach(node -> node.useJar(firstJar));
         try {
             processes.start();
             awaitSpread();
+            awaitKnownToAll();
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(processes.output(), e);
+        }
+    }
+
+    /** A node rejects a replica assignment that names a node it has not heard of yet. */
+    private void awaitKnownToAll() {
+        MetadataRequest request = new MetadataRequest.Builder(List.of(), false).build();
+        for (RowlockProcess node : processes().nodes()) {
+            try (RawRequests requests = new RawRequests(node)) {
+                Wait.until(
+                        "every node lists all nodes",
+                        () -> requests.ask(ApiKeys.METADATA, request, MetadataResponse.class)
+                                        .brokers()
+                                        .size()
+                                == size);
+            }
         }
     }
 
@@ -131,32 +165,56 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
     void awaitSpread() {
         long running =
                 processes().nodes().stream().filter(ServerProcess::isAlive).count();
-        Clients.until("slots are spread over " + running + " nodes", () -> {
-            Map<Integer, Integer> shares = new HashMap<>();
-            holders().forEach(node -> shares.merge(node, 1, Integer::sum));
-            return !shares.containsKey(0)
-                    && shares.size() == running
-                    && Collections.max(shares.values()) - Collections.min(shares.values()) <= 1;
-        });
+        Wait.await("slots are spread over " + running + " nodes")
+                .pollInterval(QUERY_INTERVAL)
+                .until(() -> {
+                    Map<Integer, Integer> shares = new HashMap<>();
+                    holders().forEach(node -> shares.merge(node, 1, Integer::sum));
+                    return !shares.containsKey(0)
+                            && shares.size() == running
+                            && Collections.max(shares.values()) - Collections.min(shares.values()) <= 1;
+                });
     }
 
     /** Returns when every replica is in sync again, as any client sees it. */
     void awaitInSync(String topic) {
         try (Admin admin = Clients.admin(this)) {
-            Clients.until("all replicas are in sync", Duration.ofMillis(100), () -> {
-                TopicDescription description = Clients.get(
-                        admin.describeTopics(List.of(topic)).topicNameValues().get(topic));
-                return description.partitions().stream()
-                        .allMatch(partition -> partition.isr().size() == NODES && partition.leader() != null);
-            });
+            Wait.await("all replicas are in sync")
+                    .pollInterval(Duration.ofMillis(100))
+                    .until(() -> {
+                        TopicDescription description = Clients.get(admin.describeTopics(List.of(topic))
+                                .topicNameValues()
+                                .get(topic));
+                        return description.partitions().stream()
+                                .allMatch(partition -> partition.isr().size() == NODES && partition.leader() != null);
+                    });
+        }
+    }
+
+    /** Returns when the first replica of each partition leads it. All replicas must be in the ISR. */
+    void electPreferredLeaders(String topic) {
+        try (Admin admin = Clients.admin(this)) {
+            Wait.await("the preferred replicas lead")
+                    .pollInterval(Duration.ofMillis(100))
+                    .until(() -> {
+                        Clients.done(
+                                admin.electLeaders(ElectionType.PREFERRED, null).partitions());
+                        return Clients.get(admin.describeTopics(List.of(topic))
+                                        .topicNameValues()
+                                        .get(topic))
+                                .partitions()
+                                .stream()
+                                .allMatch(
+                                        partition -> partition.replicas().get(0).equals(partition.leader()));
+                    });
         }
     }
 
     /** Returns when the others have taken the node for dead. */
     void awaitDeposed(int id) {
-        Clients.until(
-                "node " + id + " is deposed",
-                () -> query("SELECT node_id FROM rowlock.node WHERE state = 'FENCED'")
+        Wait.await("node " + id + " is fenced")
+                .pollInterval(QUERY_INTERVAL)
+                .until(() -> query("SELECT node_id FROM rowlock.node WHERE state = 'FENCED'")
                         .contains(id));
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +30,11 @@ class ClusterBasicsTest {
         for (int id = 1; id <= Cluster.NODES; id++) {
             try (Admin admin = Clients.admin(cluster.node(id))) {
                 // A node hears of the others a moment after all serve.
-                Clients.until(
-                        "all nodes are shown",
-                        () -> Clients.get(admin.describeCluster().nodes()).size() == Cluster.NODES);
-                assertThat(Clients.get(admin.describeCluster().nodes()))
-                        .extracting(Node::id)
-                        .containsExactlyInAnyOrder(1, 2, 3);
+                Wait.await("all nodes are shown")
+                        .untilAsserted(() -> assertThat(
+                                        Clients.get(admin.describeCluster().nodes()))
+                                .extracting(Node::id)
+                                .containsExactlyInAnyOrder(1, 2, 3));
             }
         }
     }
@@ -46,7 +46,7 @@ class ClusterBasicsTest {
             for (int asked = 1; asked <= Cluster.NODES; asked++) {
                 int node = asked;
                 int expected = holder;
-                Clients.until(
+                Wait.until(
                         "node " + node + " knows the coordinator of " + group,
                         () -> cluster.coordinator(node, group) == expected);
             }
@@ -102,11 +102,13 @@ class ClusterBasicsTest {
         RequiredTool.isThere(RequiredTool.isOnPath("kcat"), "kcat", "Debian: apt-get install kcat");
         String node = cluster.node(2).bootstrap();
         List<String> command = List.of("kcat", "-L", "-m", "60", "-b", node);
-        Clients.until(
-                "kcat sees three brokers",
-                Duration.ofMillis(100),
-                () -> CommandResult.of(command, "").out().contains("3 brokers:"));
-        String metadata = CommandResult.of(command, "").expectSuccess().out();
+        String metadata = Wait.await("kcat sees three brokers")
+                .pollInterval(Duration.ofMillis(100))
+                .until(
+                        () -> CommandResult.of(command, ""),
+                        result -> result.out().contains("3 brokers:"))
+                .expectSuccess()
+                .out();
         assertThat(metadata).contains("3 brokers:");
         for (int id = 1; id <= Cluster.NODES; id++) {
             assertThat(metadata)

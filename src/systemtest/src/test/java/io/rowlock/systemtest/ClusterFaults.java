@@ -5,6 +5,7 @@ import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -243,7 +244,7 @@ final class ClusterFaults {
      */
     private Fault postgresPutBack(List<Integer> nodes) {
         int killed = nodes.get(0);
-        Path copy = Target.freshHome("postgres-copy");
+        Path copy = TestServers.freshHome("postgres-copy");
         Map<TopicPartition, Long> then = new HashMap<>();
         // What the copy lacks may be known to few nodes, of which none may be missing.
         Set<String> all = new HashSet<>(Set.of(POSTGRES));

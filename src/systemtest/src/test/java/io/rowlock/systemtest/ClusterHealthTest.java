@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the probes of each node say while something is wrong with it, with others, or with PostgreSQL. */
+@LongTier
 class ClusterHealthTest {
     private static final int LONG_ALONE_SECONDS = 12;
 
@@ -70,10 +73,9 @@ class ClusterHealthTest {
         try {
             for (int id = 1; id <= Cluster.NODES; id++) {
                 NodeHttp node = http(id);
-                Clients.until(
-                        "the lease has run out",
-                        Duration.ofMillis(200),
-                        () -> node.metrics().contains("rowlock_lease_held 0.0"));
+                Wait.await("the lease has run out")
+                        .pollInterval(Duration.ofMillis(200))
+                        .until(() -> node.metrics().contains("rowlock_lease_held 0.0"));
             }
             allAreWell();
         } finally {
@@ -105,14 +107,17 @@ class ClusterHealthTest {
         try {
             NodeHttp last = http(1);
             // For longer than a lease and the time that the others have to say something.
-            Clients.until("it has gone on alone", Duration.ofMillis(500), () -> {
-                // Not at the first try: a busy machine may take longer than the probe gives a listener to answer.
-                last.awaitPass("ready");
-                last.awaitPass("live");
-                Scraped told = new Scraped();
-                told.add(last.metrics());
-                return told.sum("rowlock_lease_age_seconds") > LONG_ALONE_SECONDS;
-            });
+            Wait.await("it has gone on alone")
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> {
+                        // Not at the first try: a busy machine may take longer than the probe gives a listener to
+                        // answer.
+                        last.awaitPass("ready");
+                        last.awaitPass("live");
+                        Scraped told = new Scraped();
+                        told.add(last.metrics());
+                        return told.sum("rowlock_lease_age_seconds") > LONG_ALONE_SECONDS;
+                    });
         } finally {
             cluster.processes().postgres().startAgain();
             cluster.node(2).start();

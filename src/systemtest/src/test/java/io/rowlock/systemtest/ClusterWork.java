@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.Brokers;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +94,7 @@ final class ClusterWork implements AutoCloseable {
             thread.start();
         }
         awaitProgress();
-        Clients.until("the members share all partitions", this::isShared);
+        Wait.until("the members share all partitions", this::isShared);
     }
 
     /** Also in the eyes of who joined first. */
@@ -170,7 +172,7 @@ final class ClusterWork implements AutoCloseable {
         int acknowledged = checker.acknowledgements();
         int received = checker.receipts();
         long committed = commits.get();
-        Clients.until("records are acknowledged, received and committed", () -> {
+        Wait.until("records are acknowledged, received and committed", () -> {
             assertNotFailed();
             return checker.acknowledgements() > acknowledged + 100
                     && checker.receipts() > received + 100
@@ -192,11 +194,11 @@ final class ClusterWork implements AutoCloseable {
         int[] sent = IntStream.range(0, PRODUCERS).map(next::get).toArray();
         long committed = commits.get();
         try {
-            Clients.until("every producer goes on in every partition, and the group", () -> {
+            Wait.until("every producer goes on in every partition, and the group", () -> {
                 assertNotFailed();
                 return waiting(sent).isEmpty() && commits.get() > committed;
             });
-        } catch (AssertionError e) {
+        } catch (AssertionError | ConditionTimeoutException e) {
             throw new AssertionError(e.getMessage() + ", but these wait: " + waiting(sent), e);
         }
         return "no record of some partition was acknowledged for " + silences.longestMillis(topic)
@@ -263,13 +265,15 @@ final class ClusterWork implements AutoCloseable {
             checker.inLog(partition, record.offset(), NumberedRecords.producer(record), NumberedRecords.number(record));
         }
         try (var admin = Clients.admin(brokers)) {
-            Clients.until("all is received and committed", Duration.ofMillis(200), () -> {
-                assertNotFailed();
-                Map<TopicPartition, Long> asked = checker.committedUntilNow(group);
-                Map<TopicPartition, Long> committed = Clients.committed(admin, group);
-                checker.committedSeen(group, asked, committed);
-                return committed.equals(ends);
-            });
+            Wait.await("all is received and committed")
+                    .pollInterval(Duration.ofMillis(200))
+                    .until(() -> {
+                        assertNotFailed();
+                        Map<TopicPartition, Long> asked = checker.committedUntilNow(group);
+                        Map<TopicPartition, Long> committed = Clients.committed(admin, group);
+                        checker.committedSeen(group, asked, committed);
+                        return committed.equals(ends);
+                    });
         }
         assertThat(checker.violations(true)).isEmpty();
     }

@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.systemtest.load.CommitRounds;
 import io.rowlock.systemtest.load.TableUse;
 import io.rowlock.systemtest.process.RowlockProcess;
-import java.util.List;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,13 +22,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Commits without end leave the tables small. The bench's {@code commit-table-size} shows the same for as long as it is told to. */
+@LongTier
 class CommitTableTest {
     private static final int GROUPS = 64;
     private static final int ROUNDS = 2_000;
     private static final long LARGEST_BYTES = 1 << 20;
 
-    private static final RowlockProcess node =
-            RowlockProcess.in(Target.freshHome("commit-table"), List.of("-Xmx256m"), Map.of());
+    private static final RowlockProcess node = TestServers.node("commit-table", Map.of());
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(node);
@@ -61,14 +65,12 @@ class CommitTableTest {
 
     /** PostgreSQL counts a second late. */
     private static TableUse countedUse() {
-        long deadline = System.nanoTime() + Clients.PATIENCE.toNanos();
-        while (true) {
-            Map<String, TableUse> tables = TableUse.all(node.postgres());
-            TableUse use = tables.get("committed_offset");
-            if (use != null && use.updates() > ROUNDS) {
-                return use;
-            }
-            assertThat(System.nanoTime()).as("deadline; %s", tables).isLessThan(deadline);
-        }
+        Map<String, TableUse> counted = Wait.await("PostgreSQL has counted the updates")
+                .pollInterval(Duration.ofMillis(100))
+                .until(() -> TableUse.all(node.postgres()), tables -> {
+                    TableUse use = tables.get("committed_offset");
+                    return use != null && use.updates() > ROUNDS;
+                });
+        return Objects.requireNonNull(counted.get("committed_offset"));
     }
 }

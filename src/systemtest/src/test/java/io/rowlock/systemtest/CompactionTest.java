@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,6 +86,7 @@ class CompactionTest {
     }
 
     @Test
+    @LongTier
     void theLastValueOfEachKeyStaysWhileTheBrokerIsKilledAndCompacts() throws IOException {
         String topic = Clients.topic(server, "compacted", 1, COMPACTED);
         TopicPartition partition = new TopicPartition(topic, 0);
@@ -97,7 +100,7 @@ class CompactionTest {
                     server.start();
                 }
             }
-            Clients.until("most records are gone", () -> read(partition).size() < KEYS * ROUNDS / 3);
+            Wait.until("most records are gone", () -> read(partition).size() < KEYS * ROUNDS / 3);
             sendRound(producer, topic, ROUNDS, lastOffsets);
         }
         assertLatest(read(partition), lastOffsets);

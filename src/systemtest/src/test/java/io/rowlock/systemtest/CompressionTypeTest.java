@@ -123,6 +123,7 @@ class CompressionTypeTest {
                         server.bootstrap(),
                         "--topic",
                         topic,
+                        KafkaToolsTest.REQUEST_TIMEOUT,
                         "--compression-codec",
                         "gzip")
                 .expectSuccess();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,7 @@ class ConfigChangeTest {
     /** Apache Kafka answers before its brokers have applied a change; Rowlock afterwards. */
     private static void assertSoon(String what, Supplier<Object> actual, Object expected) {
         if (Target.current() == Target.KAFKA) {
-            Clients.until(what, () -> expected.equals(actual.get()));
+            Wait.until(what, () -> expected.equals(actual.get()));
         }
         assertThat(actual.get()).as(what).isEqualTo(expected);
     }
@@ -169,7 +170,7 @@ class ConfigChangeTest {
             }
             assertThat(earliest(admin, partition)).isZero();
             change(admin, resource(topic), op(OpType.SET, "retention.bytes", "2000000"));
-            Clients.until("old segments are gone", () -> earliest(admin, partition) > 20);
+            Wait.until("old segments are gone", () -> earliest(admin, partition) > 20);
             long kept = earliest(admin, partition);
             change(admin, resource(topic), op(OpType.DELETE, "retention.bytes", ""));
             Clients.done(producer.send(new ProducerRecord<>(topic, 0, null, new byte[100_000])));
@@ -355,7 +356,7 @@ class ConfigChangeTest {
             change(admin, NODE, op(OpType.SET, "log.retention.bytes", "777777"));
             change(admin, LOGGERS, op(OpType.SET, logger, "INFO"));
             change(admin, NODE, op(OpType.SET, "log.retention.bytes", "888888"));
-            Clients.until("the second change is told", () -> server.output().contains("888888"));
+            Wait.until("the second change is told", () -> server.output().contains("888888"));
             assertThat(server.output()).doesNotContain("777777");
             change(admin, LOGGERS, op(OpType.DELETE, logger, ""));
             change(admin, NODE, op(OpType.DELETE, "log.retention.bytes", ""));
@@ -366,7 +367,7 @@ class ConfigChangeTest {
 
     private static String configs(String... arguments) {
         CommandResult result = KafkaTool.run(
-                "kafka.admin.ConfigCommand",
+                "org.apache.kafka.tools.ConfigCommand",
                 Stream.concat(Stream.of("--bootstrap-server", server.bootstrap()), Arrays.stream(arguments))
                         .toArray(String[]::new));
         return result.expectSuccess().out();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.node.config.NodeKey;
-import io.rowlock.systemtest.docs.GeneratedParts;
-import io.rowlock.systemtest.docs.MarkdownTable;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.docs.GeneratedParts;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,9 +28,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(1800)
 @Proves(
         client = "Kafka Connect",
-        version = "4.3.1",
+        version = "4.4.0",
         what =
                 "two distributed workers with file source and sink; a worker and the broker killed, all workers restarted")
+@LongTier
 class ConnectDistributedTest {
     private static final int KILLS = Integer.getInteger("rowlock.systemtest.connect-kills", 1);
     private static final String CONFIGS = "connect-configs";
@@ -141,7 +144,7 @@ class ConnectDistributedTest {
     private void bothWorkersHaveTasks(ConnectWorker one, ConnectWorker other) {
         other.start();
         other.awaitServing();
-        Clients.until("both workers have tasks", ConnectWorker.PAUSE, () -> {
+        Wait.await("both workers have tasks").pollInterval(ConnectWorker.PAUSE).until(() -> {
             String all = statuses(one);
             return all.contains(one.id()) && all.contains(other.id());
         });
@@ -166,10 +169,9 @@ class ConnectDistributedTest {
         files.forEach(file -> file.append(1_000));
         other.kill();
         files.forEach(file -> file.append(1_000));
-        Clients.until(
-                "one worker has all tasks",
-                ConnectWorker.PAUSE,
-                () -> !statuses(one).contains(other.id()));
+        Wait.await("one worker has all tasks")
+                .pollInterval(ConnectWorker.PAUSE)
+                .until(() -> !statuses(one).contains(other.id()));
         awaitRunning(one);
         files.forEach(ConnectedFile::awaitAll);
         files.forEach(ConnectedFile::assertNoneMissing);
@@ -202,27 +204,24 @@ class ConnectDistributedTest {
     private void connectorsArePausedAskedAndRemoved(ConnectWorker worker) {
         assertThat(worker.ask("PUT", "/connectors/" + scull.sinkConnector() + "/pause", ""))
                 .isEmpty();
-        Clients.until(
-                "is paused",
-                ConnectWorker.PAUSE,
-                () -> !worker.ask("GET", "/connectors/" + scull.sinkConnector() + "/status", "")
+        Wait.await("is paused")
+                .pollInterval(ConnectWorker.PAUSE)
+                .until(() -> !worker.ask("GET", "/connectors/" + scull.sinkConnector() + "/status", "")
                         .contains("RUNNING"));
         assertThat(worker.ask("PUT", "/connectors/" + scull.sinkConnector() + "/resume", ""))
                 .isEmpty();
         worker.awaitRunning(scull.sinkConnector());
-        Clients.until(
-                "the source's offset is kept",
-                ConnectWorker.PAUSE,
-                () -> offsets(worker, scull.sourceConnector()).contains("\"position\":" + scull.sourceBytes()));
+        Wait.await("the source's offset is kept")
+                .pollInterval(ConnectWorker.PAUSE)
+                .until(() -> offsets(worker, scull.sourceConnector()).contains("\"position\":" + scull.sourceBytes()));
         assertThat(offsets(worker, scull.sinkConnector())).contains("\"kafka_topic\":\"" + scull.topic() + "\"");
         for (ConnectedFile file : files) {
             worker.ask("DELETE", "/connectors/" + file.sinkConnector(), "");
             worker.ask("DELETE", "/connectors/" + file.sourceConnector(), "");
         }
-        Clients.until(
-                "no connector is left",
-                ConnectWorker.PAUSE,
-                () -> worker.ask("GET", "/connectors", "").equals("[]"));
+        Wait.await("no connector is left")
+                .pollInterval(ConnectWorker.PAUSE)
+                .until(() -> worker.ask("GET", "/connectors", "").equals("[]"));
         worker.stop();
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,14 +18,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedBroker.class)
 @Proves(
         client = "Kafka Connect",
-        version = "4.3.1",
+        version = "4.4.0",
         what = "a standalone worker with file source and sink, and its restart")
 class ConnectStandaloneTest {
 
     @Test
     void aFileIsCopiedThroughStopAndKill(ServerProcess server) {
         ConnectedFile file = new ConnectedFile("scull");
-        Path offsets = Target.freshHome("connect-offsets");
+        Path offsets = TestServers.freshHome("connect-offsets");
         Map<String, String> config = Map.of(
                 "offset.storage.file.filename", offsets.toString(),
                 "consumer.session.timeout.ms", "20000",

@@ -1,8 +1,11 @@
 package io.rowlock.systemtest;
 
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,16 +24,17 @@ final class ConnectWorker extends ClientApplication {
     private final String mainClass;
     private final Properties config = new Properties();
     private final List<String> arguments = new ArrayList<>();
-    private final int port = FreePorts.take(1).get(0);
+    private final int port = FreePorts.take();
     private final HttpClient http = HttpClient.newHttpClient();
 
     private ConnectWorker(ServerProcess server, String name, String mainClass, Map<String, String> config) {
-        super(Target.freshHome("connect-" + name));
+        super(TestServers.freshHome("connect-" + name));
         this.mainClass = mainClass;
         this.config.setProperty("bootstrap.servers", server.bootstrap());
         this.config.setProperty("listeners", "http://127.0.0.1:" + port);
         this.config.setProperty("key.converter", "org.apache.kafka.connect.storage.StringConverter");
         this.config.setProperty("value.converter", "org.apache.kafka.connect.json.JsonConverter");
+        this.config.setProperty("plugin.path", ProjectLayout.connectPlugins().toString());
         this.config.setProperty("plugin.discovery", "service_load");
         this.config.setProperty("offset.flush.interval.ms", "500");
         // After the default of 5 s a slow disk would be an error, and a task that stops would leave its offsets behind.
@@ -69,11 +73,13 @@ final class ConnectWorker extends ClientApplication {
 
     /** Returns when the worker answers and says that a connector and its tasks run. */
     void awaitRunning(String connector) {
-        Clients.until("connector " + connector + " and its tasks run", PAUSE, () -> {
-            String status = ask("GET", "/connectors/" + connector + "/status", "");
-            return count(status, "\"state\":\"RUNNING\"") >= 2
-                    && count(status, "\"state\":") == count(status, "RUNNING");
-        });
+        Wait.await("connector " + connector + " and its tasks run")
+                .pollInterval(PAUSE)
+                .until(() -> {
+                    String status = ask("GET", "/connectors/" + connector + "/status", "");
+                    return count(status, "\"state\":\"RUNNING\"") >= 2
+                            && count(status, "\"state\":") == count(status, "RUNNING");
+                });
     }
 
     private static int count(String text, String part) {
@@ -82,8 +88,9 @@ final class ConnectWorker extends ClientApplication {
 
     /** Returns when the worker answers questions of its group. */
     void awaitServing() {
-        Clients.until(
-                "the worker answers", PAUSE, () -> ask("GET", "/connectors", "").startsWith("["));
+        Wait.await("the worker answers")
+                .pollInterval(PAUSE)
+                .until(() -> ask("GET", "/connectors", "").startsWith("["));
     }
 
     /** What the worker answers; nothing while it does not. */

@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +33,7 @@ final class ConnectedFile {
 
     ConnectedFile(String name) {
         this.name = name;
-        this.home = Target.freshHome("connected-" + name);
+        this.home = TestServers.freshHome("connected-" + name);
         this.source = home.resolve("source.txt");
         this.sink = home.resolve("sink.txt");
         try {
@@ -101,7 +103,9 @@ final class ConnectedFile {
 
     /** Returns when every line is in the sink. */
     void awaitAll() {
-        Clients.until("all lines of " + sink, ConnectWorker.PAUSE, () -> new TreeSet<>(found()).size() == lines);
+        Wait.await("all lines of " + sink)
+                .pollInterval(ConnectWorker.PAUSE)
+                .until(() -> new TreeSet<>(found()).size() == lines);
     }
 
     /** The lines of the sink are those of the source, each once and in the same order. */

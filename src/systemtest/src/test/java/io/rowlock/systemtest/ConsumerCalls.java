@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -103,7 +104,7 @@ final class ConsumerCalls implements AutoCloseable {
         joined();
         AtomicBoolean answered = new AtomicBoolean();
         consumer.commitAsync((offsets, failure) -> answered.set(true));
-        Clients.until("the answer", () -> {
+        Wait.until("the answer", () -> {
             consumer.poll(Duration.ofMillis(10));
             return answered.get();
         });
@@ -231,7 +232,7 @@ final class ConsumerCalls implements AutoCloseable {
         Clients.pollCount(consumer, 20);
         int before = assignments.get();
         consumer.enforceRebalance("asked for");
-        Clients.until("another assignment", () -> {
+        Wait.until("another assignment", () -> {
             consumer.poll(Duration.ofMillis(10));
             return assignments.get() > before;
         });

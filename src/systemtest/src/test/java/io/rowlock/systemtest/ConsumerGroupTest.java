@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,13 +92,13 @@ class ConsumerGroupTest {
     }
 
     private void awaitReceived(int count) {
-        Clients.until(count + " records received", () -> received.distinct() >= count);
+        Wait.until(count + " records received", () -> received.distinct() >= count);
         assertThat(received.distinct()).isEqualTo(count);
     }
 
     /** Each partition at one member, and {@code each} partitions at each member. */
     private static void awaitShared(List<GroupMember> members, Collection<TopicPartition> all, int each) {
-        Clients.until(each + " of " + all.size() + " partitions at each", () -> {
+        Wait.until(each + " of " + all.size() + " partitions at each", () -> {
             Set<TopicPartition> together = new HashSet<>();
             for (GroupMember member : members) {
                 member.assertNotFailed();
@@ -125,7 +126,7 @@ class ConsumerGroupTest {
             awaitShared(List.of(old), Clients.partitions(topic, 4), 4);
             try (GroupMember young =
                     GroupMember.join(server, group, List.of(topic), config, ConsumerGroupTest::ignore)) {
-                Clients.until("the young one has its share", () -> {
+                Wait.until("the young one has its share", () -> {
                     Set<TopicPartition> kept = old.held();
                     Set<TopicPartition> gone = new HashSet<>(Clients.partitions(topic, 4));
                     gone.removeAll(kept);
@@ -146,7 +147,7 @@ class ConsumerGroupTest {
         try (GroupMember a = GroupMember.join(server, group, List.of(both), config, ConsumerGroupTest::ignore);
                 GroupMember b =
                         GroupMember.join(server, group, List.of(both, one), config, ConsumerGroupTest::ignore)) {
-            Clients.until(
+            Wait.until(
                     "one of both, and all of one",
                     () -> a.held().size() == 1 && b.held().size() == 3);
             assertThat(b.held()).containsAll(Clients.partitions(one, 2)).doesNotContainAnyElementsOf(a.held());
@@ -167,7 +168,7 @@ class ConsumerGroupTest {
                         Map.of(),
                         (consumer, records) -> other.add(records))) {
             awaitReceived(200);
-            Clients.until("the other group too", () -> other.distinct() == 200);
+            Wait.until("the other group too", () -> other.distinct() == 200);
             a.assertNotFailed();
             b.assertNotFailed();
         }
@@ -190,7 +191,7 @@ class ConsumerGroupTest {
     }
 
     private static void pollUntilAssigned(Consumer<byte[], byte[]> consumer, Set<TopicPartition> wanted) {
-        Clients.until("assigned " + wanted, () -> {
+        Wait.until("assigned " + wanted, () -> {
             consumer.poll(Duration.ofMillis(50));
             return consumer.assignment().equals(wanted);
         });
@@ -202,7 +203,7 @@ class ConsumerGroupTest {
         Map<String, Object> config = Map.of("metadata.max.age.ms", 100, "allow.auto.create.topics", false);
         try (GroupMember early =
                 GroupMember.join(server, Clients.uniqueName("group"), List.of(topic), config, this::receiveAndCommit)) {
-            Clients.until("in the group, with nothing", () -> early.generation() == 1);
+            Wait.until("in the group, with nothing", () -> early.generation() == 1);
             try (Admin admin = Clients.admin(server)) {
                 Clients.done(admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1)))
                         .all());
@@ -232,7 +233,7 @@ class ConsumerGroupTest {
             pollUntilAssigned(consumer, Set.of(new TopicPartition(topic, 0)));
             assertThat(consumer.groupMetadata().generationId()).isEqualTo(1);
             consumer.enforceRebalance("asked for by a test");
-            Clients.until("a second generation", () -> {
+            Wait.until("a second generation", () -> {
                 consumer.poll(Duration.ofMillis(50));
                 return consumer.groupMetadata().generationId() == 2;
             });

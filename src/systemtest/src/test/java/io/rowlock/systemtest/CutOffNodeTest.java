@@ -1,11 +1,13 @@
 package io.rowlock.systemtest;
 
+import io.rowlock.testkit.tier.LongTier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node that clients alone still reach: the others and PostgreSQL do not. */
+@LongTier
 class CutOffNodeTest {
 
     @RegisterExtension

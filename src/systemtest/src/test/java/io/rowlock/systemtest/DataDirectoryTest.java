@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -98,13 +99,20 @@ class DataDirectoryTest {
         assertThat(files()).isEqualTo(before);
     }
 
+    /** Modification times. Skips the directory of PostgreSQL, which still runs and deletes files. */
     private static Map<Path, Long> files() throws IOException {
-        try (Stream<Path> all = Files.walk(server.dataDirectory())) {
-            return all.filter(file -> !file.toString().contains("/postgresql/"))
-                    .filter(Files::isRegularFile)
-                    .collect(
-                            Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        List<Path> entries;
+        try (Stream<Path> all = Files.list(server.dataDirectory())) {
+            entries = all.filter(entry -> !entry.endsWith("postgresql")).toList();
         }
+        Map<Path, Long> modified = new HashMap<>();
+        for (Path entry : entries) {
+            try (Stream<Path> all = Files.walk(entry)) {
+                all.filter(Files::isRegularFile)
+                        .forEach(file -> modified.put(file, file.toFile().lastModified()));
+            }
+        }
+        return modified;
     }
 
     @Test

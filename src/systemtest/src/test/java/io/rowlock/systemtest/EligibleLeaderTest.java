@@ -2,6 +2,8 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All replicas of a partition die one after the other, and another than the last one comes back (KIP-966). */
+@LongTier
 class EligibleLeaderTest {
     private static final int RECORDS = 100;
 
@@ -42,13 +45,16 @@ class EligibleLeaderTest {
         cluster.awaitDeposed(2);
         try (Admin admin = Clients.admin(cluster)) {
             // PostgreSQL has it before node 1 does.
-            Clients.until("node 1 alone is in sync, and node 2 eligible", Duration.ofMillis(100), () -> {
-                TopicPartitionInfo alone = partition(admin, topic);
-                return ids(alone.isr()).equals(List.of(1)) && ids(alone.elr()).equals(List.of(2));
-            });
+            Wait.await("node 1 alone is in sync, and node 2 eligible")
+                    .pollInterval(Duration.ofMillis(100))
+                    .until(() -> {
+                        TopicPartitionInfo alone = partition(admin, topic);
+                        return ids(alone.isr()).equals(List.of(1))
+                                && ids(alone.elr()).equals(List.of(2));
+                    });
             cluster.node(1).kill();
             cluster.node(2).start();
-            Clients.until("node 2 leads", Duration.ofMillis(100), () -> {
+            Wait.await("node 2 leads").pollInterval(Duration.ofMillis(100)).until(() -> {
                 Node leader = partition(admin, topic).leader();
                 return leader != null && leader.id() == 2;
             });

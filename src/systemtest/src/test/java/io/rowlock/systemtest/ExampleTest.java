@@ -2,10 +2,11 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.process.FreePorts;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,12 +38,12 @@ class ExampleTest {
 
     /** A shop with a page that can be opened. */
     private final class Shop implements AutoCloseable {
-        private final int port = FreePorts.take(1).get(0);
+        private final int port = FreePorts.take();
         private final RunningCommand process;
 
         Shop(ServerProcess broker) {
             process = start("shop", broker, "-Dquarkus.http.port=" + port);
-            Clients.until("the shop is open", this::isOpen);
+            Wait.until("the shop is open", this::isOpen);
         }
 
         private URI at(String path) {

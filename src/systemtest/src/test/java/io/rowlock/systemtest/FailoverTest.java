@@ -3,10 +3,15 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,6 +79,7 @@ class FailoverTest {
     }
 
     @Test
+    @LongTier
     void nodesAreStoppedByPlanOneAfterTheOther() {
         String topic = replicatedTopic("stopped");
         try (ClusterWork work = work(topic, 2)) {
@@ -93,6 +99,7 @@ class FailoverTest {
     }
 
     @Test
+    @LongTier
     void aNodeThatWakesUpPastItsLeaseHarmsNobody() {
         String topic = replicatedTopic("paused");
         try (ClusterWork work = work(topic, 1)) {
@@ -105,6 +112,7 @@ class FailoverTest {
                 // By way of a node that knows better than to name the paused one: there a client would lose half a
                 // minute.
                 RowlockProcess awake = cluster.node(2);
+                Wait.until("node 2 no longer lists node 1", () -> !listsBroker(awake, 1));
                 String meanwhile = Clients.topic(awake, "meanwhile", REPLICAS, TWO_IN_SYNC);
                 Clients.fill(awake, Clients.partitions(meanwhile, 1), 1);
                 LockSupport.parkNanos(PAST_THE_LEASE.toNanos() - (System.nanoTime() - paused));
@@ -116,6 +124,15 @@ class FailoverTest {
             cluster.awaitSpread();
             cluster.awaitInSync(topic);
             work.finish();
+        }
+    }
+
+    private static boolean listsBroker(RowlockProcess node, int id) {
+        MetadataRequest request = new MetadataRequest.Builder(List.of(), false).build((short) 12);
+        try (RawRequests requests = new RawRequests(node)) {
+            return requests.ask(ApiKeys.METADATA, request, MetadataResponse.class)
+                    .brokersById()
+                    .containsKey(id);
         }
     }
 

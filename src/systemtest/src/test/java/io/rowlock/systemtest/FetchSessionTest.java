@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ class FetchSessionTest {
         consumer.poll(Duration.ofMillis(200));
         double bytes = metric(consumer, "incoming-byte-total");
         double answers = metric(consumer, "response-total");
-        Clients.until("twenty more answers", () -> {
+        Wait.until("twenty more answers", () -> {
             assertThat(consumer.poll(Duration.ofMillis(100))).isEmpty();
             return metric(consumer, "response-total") >= answers + 20;
         });

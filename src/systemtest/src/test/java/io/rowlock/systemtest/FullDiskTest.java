@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,11 +30,13 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node, with its PostgreSQL, on a disk that is really full. */
+@LongTier
 class FullDiskTest {
     private static final int DISK_MIB = 640;
     private static final long RESERVE = 128L << 20;
@@ -47,17 +52,17 @@ class FullDiskTest {
     void producingStopsInTimeEverythingElseGoesOnAndNothingIsLost(SmallDisk.Kind kind) throws IOException {
         assumeTrue(Target.current() == Target.ROWLOCK);
         new Random(5).nextBytes(noise);
-        Path home = Target.freshHome("full-disk");
+        Path home = TestServers.freshHome("full-disk");
         try (SmallDisk disk = SmallDisk.mount(kind, home.resolve("small"), DISK_MIB);
                 RowlockProcess server = RowlockProcess.in(
                         home,
-                        List.of("-Xmx512m"),
+                        TestServers.nodeOptions("-Xmx512m"),
                         Map.of(
                                 "rowlock.data-dir", disk.root().resolve("data").toString(),
                                 "rowlock.log.disk-reserve", Long.toString(RESERVE)))) {
             try {
                 run(kind, disk, server);
-            } catch (AssertionError e) {
+            } catch (AssertionError | ConditionTimeoutException e) {
                 throw new AssertionError(server.output(), e);
             }
         }
@@ -178,7 +183,7 @@ class FullDiskTest {
                 });
                 if (n == 1_000) {
                     disk.fill();
-                    Clients.until(
+                    Wait.until(
                             "a write met the full disk, or was refused",
                             () -> told(server, "middle of a write") > 0 || told(server, "are kept in reserve") > 2);
                     disk.empty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ class GroupAdminTest {
     @BeforeEach
     void awaitBoth() {
         alter(idle, Map.of(first, new OffsetAndMetadata(1), second, new OffsetAndMetadata(2, "with metadata")));
-        Clients.until("the member has its partitions", () -> member.held().size() == 2);
+        Wait.until("the member has its partitions", () -> member.held().size() == 2);
     }
 
     @AfterEach
@@ -197,7 +198,7 @@ class GroupAdminTest {
         member.leave();
         alter(active, Map.of(first, new OffsetAndMetadata(3), other, new OffsetAndMetadata(4)));
         try (GroupMember again = GroupMember.join(server, active, List.of(topic), Map.of(), (c, records) -> {})) {
-            Clients.until("the member has its partitions", () -> again.held().size() == 2);
+            Wait.until("the member has its partitions", () -> again.held().size() == 2);
             DeleteConsumerGroupOffsetsResult result = admin.deleteConsumerGroupOffsets(active, Set.of(first, other));
             assertThat(Clients.failure(result.partitionResult(first)))
                     .isInstanceOf(GroupSubscribedToTopicException.class);

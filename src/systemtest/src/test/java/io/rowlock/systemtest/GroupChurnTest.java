@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Fifty members come and go at random while records flow: some leave in order, some are gone without a word, some stand still until the group gives them up and
  * then try to commit. Every acknowledged record is processed, and no committed offset ever goes back. {@code -Drowlock.systemtest.churn=PT1H} makes it an hour.
  */
+@LongTier
 class GroupChurnTest {
     private static final Duration LENGTH = Duration.parse(System.getProperty("rowlock.systemtest.churn", "PT1M"));
     private static final long SEED = Long.getLong("rowlock.systemtest.seed", 3);
@@ -84,7 +87,7 @@ class GroupChurnTest {
                 join(PATIENT);
             }
             OffsetLedger written = traffic.acknowledged();
-            Clients.until("all is committed", () -> allIsCommitted(written));
+            Wait.await("all is committed").pollInterval(Duration.ofMillis(100)).until(() -> allIsCommitted(written));
             assertThat(processed.missing(written)).as("seed %d", SEED).isEmpty();
         } finally {
             leaving.addAll(members);

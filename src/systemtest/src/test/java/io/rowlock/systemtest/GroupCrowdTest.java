@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.load.GroupCrowd;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +40,11 @@ class GroupCrowdTest {
                 assertThat(groups).hasSize(GROUPS).allSatisfy((name, group) -> isShared(topic, group));
 
                 long soFar = crowd.heartbeats();
-                while (crowd.heartbeats() < soFar + 4L * GROUPS * MEMBERS) {
+                Wait.until("the members send 4 more heartbeats each", () -> {
                     crowd.check();
                     crowd.awaitStable(Clients.PATIENCE);
-                }
+                    return crowd.heartbeats() >= soFar + 4L * GROUPS * MEMBERS;
+                });
                 assertThat(crowd.stableMembers()).isEqualTo(GROUPS * MEMBERS);
             }
             awaitEmpty(admin, names);
@@ -63,18 +65,13 @@ class GroupCrowdTest {
 
     /** Whose last word was lost with its connection is missed when its session of 45 s is over. */
     private static void awaitEmpty(Admin admin, List<String> names) {
-        long deadline = System.nanoTime() + Clients.PATIENCE.multipliedBy(3).toNanos();
-        while (true) {
-            Set<GroupState> states = Clients.get(
-                            admin.describeConsumerGroups(names).all())
-                    .values()
-                    .stream()
-                    .map(ConsumerGroupDescription::groupState)
-                    .collect(Collectors.toSet());
-            if (states.equals(Set.of(GroupState.EMPTY))) {
-                return;
-            }
-            assertThat(System.nanoTime()).as("deadline; still %s", states).isLessThan(deadline);
-        }
+        Wait.await("all groups are empty")
+                .atMost(Clients.PATIENCE.multipliedBy(3))
+                .pollInterval(Duration.ofMillis(100))
+                .until(
+                        () -> Clients.get(admin.describeConsumerGroups(names).all()).values().stream()
+                                .map(ConsumerGroupDescription::groupState)
+                                .collect(Collectors.toSet()),
+                        Set.of(GroupState.EMPTY)::equals);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -28,8 +29,7 @@ class GroupLockedRowTest {
     /** Longer than all the others take together, and the minute for which a locked group may be left alone. */
     private static final Duration PATIENCE_OF_THE_LOCKED = Duration.ofMinutes(5);
 
-    private static final RowlockProcess node =
-            RowlockProcess.in(Target.freshHome("locked-row"), List.of("-Xmx256m"), Map.of());
+    private static final RowlockProcess node = TestServers.node("locked-row", Map.of());
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(node);

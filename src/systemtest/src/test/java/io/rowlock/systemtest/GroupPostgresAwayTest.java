@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,9 +46,8 @@ class GroupPostgresAwayTest {
             Duration.parse(System.getProperty("rowlock.systemtest.postgres-away", "PT12S"));
     private static final int PARTITIONS = 4;
 
-    private static final RowlockProcess node = RowlockProcess.in(
-            Target.freshHome("group-postgres-away"),
-            List.of("-Xmx256m"),
+    private static final RowlockProcess node = TestServers.node(
+            "group-postgres-away",
             Map.of(
                     "rowlock.broker.group.initial.rebalance.delay.ms", "0",
                     "rowlock.broker.group.min.session.timeout.ms", "500"));
@@ -75,6 +77,7 @@ class GroupPostgresAwayTest {
     /** It neither answers nor breaks its connections, as when the network swallows everything. */
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
+    @LongTier
     void frozen() {
         String topic = Clients.topic(node, "changing-settings", 1, Map.of());
         try (Admin operator = Clients.admin(node)) {
@@ -84,13 +87,13 @@ class GroupPostgresAwayTest {
                     KafkaFuture<Void> refused = changeRetention(operator, topic, Duration.ofSeconds(20));
                     long until = System.nanoTime() + LENGTH.toNanos();
                     int before = received.distinct();
-                    Clients.until(
+                    Wait.until(
                             "both ways of committing are refused",
                             () -> refusedAtOnce.get() > 0 && refusedInCallback.get() > 0);
-                    Clients.until("records flow", () -> received.distinct() > before + 100);
+                    Wait.until("records flow", () -> received.distinct() > before + 100);
                     while (System.nanoTime() < until) {
                         int now = received.distinct();
-                        Clients.until("records flow", () -> received.distinct() > now + 100);
+                        Wait.until("records flow", () -> received.distinct() > now + 100);
                     }
                     assertThat(Clients.failure(refused)).isInstanceOf(RetriableException.class);
                 } finally {
@@ -134,14 +137,14 @@ class GroupPostgresAwayTest {
                 GroupMember goes = GroupMember.join(node, group, List.of(topic), config, this::commitAcrossRebalances);
                 Traffic traffic = trafficOnceShared(topic, List.of(stays, goes))) {
             // Then both know where to read, which nobody is told without PostgreSQL.
-            Clients.until("all commit", () -> acknowledged.size() == PARTITIONS);
+            Wait.until("all commit", () -> acknowledged.size() == PARTITIONS);
             List<ProcessHandle> frozen = freeze();
             GroupMember comes = GroupMember.join(node, group, List.of(topic), config, this::commitAcrossRebalances);
             try {
                 goes.abandon();
                 int before = received.distinct();
                 int refused = refusedAtOnce.get();
-                Clients.until(
+                Wait.until(
                         "who stays receives, and its commits are refused",
                         () -> received.distinct() > before + 100 && refusedAtOnce.get() > refused);
                 assertThat(stays.held()).hasSize(2);
@@ -149,13 +152,13 @@ class GroupPostgresAwayTest {
             } finally {
                 signal("-CONT", frozen);
             }
-            Clients.until("evenly shared", () -> {
+            Wait.until("evenly shared", () -> {
                 stays.assertNotFailed();
                 comes.assertNotFailed();
                 return stays.held().size() == 2 && comes.held().size() == 2;
             });
             traffic.close();
-            Clients.until(
+            Wait.until(
                     "all is received",
                     () -> received.missing(traffic.acknowledged()).isEmpty());
             comes.close();
@@ -172,8 +175,8 @@ class GroupPostgresAwayTest {
                 postgres.destroyForcibly();
                 postgres.onExit().join();
                 int now = received.distinct();
-                Clients.until("records flow", () -> received.distinct() > now + 100);
-                Clients.until("PostgreSQL is back", GroupPostgresAwayTest::answers);
+                Wait.until("records flow", () -> received.distinct() > now + 100);
+                Wait.until("PostgreSQL is back", GroupPostgresAwayTest::answers);
             }
         });
     }
@@ -194,22 +197,22 @@ class GroupPostgresAwayTest {
                 GroupMember.join(node, group, List.of(topic), Map.of(), this::commitInBackground));
         try (Admin admin = Clients.admin(node);
                 Traffic traffic = trafficOnceShared(topic, members)) {
-            Clients.until("all commit", () -> acknowledged.size() == PARTITIONS);
+            Wait.until("all commit", () -> acknowledged.size() == PARTITIONS);
             List<Integer> rebalances =
                     members.stream().map(GroupMember::rebalances).toList();
 
             outage.run();
 
             Map<TopicPartition, Long> then = Map.copyOf(acknowledged);
-            Clients.until(
+            Wait.until(
                     "all commit again",
                     () -> then.entrySet().stream()
                             .allMatch(offset -> acknowledged.getOrDefault(offset.getKey(), 0L) > offset.getValue()));
             traffic.close();
-            Clients.until(
+            Wait.until(
                     "all is received",
                     () -> received.distinct() == traffic.acknowledged().distinct());
-            Clients.until(
+            Wait.until(
                     "all is committed",
                     () -> acknowledged.values().stream()
                                     .mapToLong(Long::longValue)
@@ -229,7 +232,7 @@ class GroupPostgresAwayTest {
 
     /** Whoever is given a partition reads again what the one before could not commit in time. */
     private static Traffic trafficOnceShared(String topic, List<GroupMember> members) {
-        Clients.until(
+        Wait.until(
                 "evenly shared",
                 () -> members.stream().allMatch(member -> member.held().size() == PARTITIONS / 2));
         return new Traffic(node, topic, PARTITIONS, Duration.ofMillis(20));

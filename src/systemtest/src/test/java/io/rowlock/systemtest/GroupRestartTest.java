@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ class GroupRestartTest {
     }
 
     @Test
+    @LongTier
     void aStop() {
         theGroupGoesOnAfter(1, server::stop);
     }
@@ -68,13 +71,17 @@ class GroupRestartTest {
 
     /** As when the machine goes down: PostgreSQL finds its own files as a crash left them. */
     @Test
+    @LongTier
     void aKillOfPostgresBesideTheNode() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         theGroupGoesOnAfter(1, () -> {
             ProcessHandle postgres = ((RowlockProcess) server).postmaster().orElseThrow();
+            List<ProcessHandle> children = postgres.descendants().toList();
             server.kill();
             postgres.destroyForcibly();
             postgres.onExit().join();
+            // A new PostgreSQL cannot start in this directory until the old child processes have exited.
+            children.forEach(child -> child.onExit().join());
         });
     }
 
@@ -98,7 +105,7 @@ class GroupRestartTest {
             }
             awaitMoreCommits(PARTITIONS * 20);
             traffic.close();
-            Clients.until(
+            Wait.until(
                     "all is received",
                     () -> received.distinct() == traffic.acknowledged().distinct());
             assertThat(members.stream().map(Facts::of)).isEqualTo(before);
@@ -119,14 +126,14 @@ class GroupRestartTest {
     }
 
     private static void awaitStable(List<GroupMember> members) {
-        Clients.until(
+        Wait.until(
                 "all partitions are held, evenly",
                 () -> members.stream().allMatch(member -> member.held().size() == PARTITIONS / MEMBERS));
     }
 
     private void awaitMoreCommits(int count) {
         long from = sum();
-        Clients.until("more is committed", () -> sum() >= from + count);
+        Wait.until("more is committed", () -> sum() >= from + count);
     }
 
     private long sum() {

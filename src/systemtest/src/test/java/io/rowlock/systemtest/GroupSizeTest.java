@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ class GroupSizeTest {
             try (Admin admin = Clients.admin(server);
                     GroupMember stays = join(server, group, topic)) {
                 try (GroupMember leaves = join(server, group, topic)) {
-                    Clients.until("both have half", () -> {
+                    Wait.until("both have half", () -> {
                         stays.assertNotFailed();
                         leaves.assertNotFailed();
                         return stays.held().size() == PARTITIONS / 2
@@ -44,7 +45,7 @@ class GroupSizeTest {
                     leaves.assertNotFailed();
                 }
                 try (GroupMember next = join(server, group, topic)) {
-                    Clients.until("the place is taken", () -> {
+                    Wait.until("the place is taken", () -> {
                         stays.assertNotFailed();
                         next.assertNotFailed();
                         return next.held().size() == PARTITIONS / 2;
@@ -61,7 +62,7 @@ class GroupSizeTest {
     private static void turnedAway(ServerProcess server, String group, String topic) {
         try (Consumer<byte[], byte[]> third = Clients.consumer(server, Map.of("group.id", group))) {
             third.subscribe(List.of(topic));
-            assertThatThrownBy(() -> Clients.until("turned away", () -> {
+            assertThatThrownBy(() -> Wait.until("turned away", () -> {
                         third.poll(Duration.ofMillis(100));
                         return false;
                     }))

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +62,7 @@ class GroupToolsTest {
     }
 
     @Test
+    @LongTier
     void aGroupAtWorkIsListedAndDescribedAndProtected() {
         String topic = Clients.topic(server, "described", 1, Map.of());
         TopicPartition partition = new TopicPartition(topic, 0);
@@ -69,8 +72,7 @@ class GroupToolsTest {
                     .all());
             try (GroupMember member = GroupMember.join(
                     server, group, List.of(topic), Map.of("client.id", "one"), (consumer, records) -> {})) {
-                Clients.until(
-                        "the member has its partition", () -> member.held().size() == 1);
+                Wait.until("the member has its partition", () -> member.held().size() == 1);
 
                 assertThat(groups("--list").lines()).contains(group);
                 assertThat(line(groups("--list", "--state", "stable"), group)).containsExactly(group, "Stable");
@@ -111,6 +113,7 @@ class GroupToolsTest {
     }
 
     @Test
+    @LongTier
     void offsetsAreResetInEveryWay(@TempDir Path directory) throws IOException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         String topic = Clients.topic(server, "reset", 2, Map.of());

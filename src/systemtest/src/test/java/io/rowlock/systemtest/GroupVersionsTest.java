@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +80,7 @@ class GroupVersionsTest {
         TopicPartition partition = new TopicPartition(Clients.topic(server, "raw-group", 1, Map.of()), 0);
         Uuid topicId = topicId(server, partition.topic());
         try (RawGroup raw = new RawGroup(server, group, age)) {
-            Clients.until("the coordinator is known", () -> raw.findCoordinator() == server.clientPort());
+            Wait.until("the coordinator is known", () -> raw.findCoordinator() == server.clientPort());
             String member = joined(raw);
             assertThat(described(raw, group).groupState()).isEqualTo("CompletingRebalance");
             assertThat(raw.commit(member, 1, partition, topicId, 4)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
@@ -123,12 +124,12 @@ class GroupVersionsTest {
 
     /** Its member id; newer clients first get one and then join with it (KIP-394). */
     private static String joined(RawGroup raw) {
-        JoinGroupResponseData answer = raw.join("");
         // Apache Kafka names a coordinator before that has loaded what it needs.
-        while (Target.current() == Target.KAFKA
-                && Errors.forCode(answer.errorCode()).exception() instanceof RetriableException) {
-            answer = raw.join("");
-        }
+        JoinGroupResponseData answer = Wait.await("the coordinator is loaded")
+                .until(
+                        () -> raw.join(""),
+                        response -> Target.current() != Target.KAFKA
+                                || !(Errors.forCode(response.errorCode()).exception() instanceof RetriableException));
         if (raw.version(ApiKeys.JOIN_GROUP) >= 4) {
             assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.MEMBER_ID_REQUIRED);
             answer = raw.join(answer.memberId());

@@ -3,9 +3,10 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.RowlockProcess;
-import java.util.List;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.LongTier;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,11 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The probes of a node that is alone: alive is what a restart would not mend. */
 class HealthTest {
-    private static final int debugPort = FreePorts.take(1).get(0);
-    private static final RowlockProcess node = RowlockProcess.in(
-            Target.freshHome("health"),
-            List.of("-Xmx256m", StandingThread.option(debugPort)),
-            Map.of("rowlock.health.stuck-after", "2s"));
+    private static final int debugPort = FreePorts.take();
+    private static final RowlockProcess node =
+            TestServers.node("health", Map.of("rowlock.health.stuck-after", "2s"), StandingThread.option(debugPort));
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(node);
@@ -56,6 +55,7 @@ class HealthTest {
     }
 
     @Test
+    @LongTier
     void aListenerThatDoesNotAnswerIsNotReady() throws Exception {
         http.awaitPass("ready");
         try (StandingThread standing = StandingThread.in(debugPort, "vert.x-eventloop-thread")) {

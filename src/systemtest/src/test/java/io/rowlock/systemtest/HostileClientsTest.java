@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,13 +15,14 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -54,8 +58,7 @@ class HostileClientsTest {
     /** Memory that the JVM and its allocators take and keep, whatever it was for. */
     private static final long SLACK_KIB = 128 * 1024;
 
-    private static final RowlockProcess SERVER =
-            RowlockProcess.in(Target.freshHome("hostile-clients"), List.of("-Xmx512m"), Map.of());
+    private static final RowlockProcess SERVER = TestServers.node("hostile-clients", Map.of(), "-Xmx512m");
 
     private SteadyTraffic traffic;
 
@@ -114,14 +117,15 @@ class HostileClientsTest {
         System.out.println(what + "; " + traffic.requireServed());
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        for (int i = 0; !condition.getAsBoolean(); i++) {
-            assertThat(i).as(what).isLessThan(10_000);
-            Thread.sleep(20);
-        }
+    private static void awaitOpenFiles(String description, Predicate<Long> expected) {
+        Wait.await(description)
+                .atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> NodeMemory.openFiles(SERVER), expected);
     }
 
     @Test
+    @LongTier
     void tenThousandConnectionsThatDoNothingCostLittle() throws Exception {
         long filesBefore = NodeMemory.openFiles(SERVER);
         NodeMemory before = NodeMemory.of(SERVER);
@@ -131,7 +135,7 @@ class HostileClientsTest {
                 idle.add(connect(i));
             }
             // The node gives up some that it had before, its own as well as connections of the last test.
-            await("nearly all accepted", () -> NodeMemory.openFiles(SERVER) >= filesBefore + IDLE - IDLE / 20);
+            awaitOpenFiles("nearly all accepted", files -> files >= filesBefore + IDLE - IDLE / 20);
             NodeMemory open = NodeMemory.of(SERVER);
             long perIdle = (open.heapKib() - before.heapKib()) * 1024 / IDLE;
             report(IDLE + " idle connections: " + perIdle + " bytes of heap each, "
@@ -155,7 +159,7 @@ class HostileClientsTest {
                 idle.get(i).close();
             }
         }
-        await("all forgotten", () -> NodeMemory.openFiles(SERVER) <= filesBefore + 10);
+        awaitOpenFiles("all forgotten", files -> files <= filesBefore + 10);
         NodeMemory after = NodeMemory.of(SERVER);
         report("after them: " + (after.heapKib() - before.heapKib()) + " KiB more heap");
         assertThat(after.heapKib() - before.heapKib()).as("KiB of heap kept").isLessThan(16 * 1024);
@@ -178,7 +182,7 @@ class HostileClientsTest {
                 }
             }
         }
-        await("all forgotten", () -> NodeMemory.openFiles(SERVER) <= filesBefore + 10);
+        awaitOpenFiles("all forgotten", files -> files <= filesBefore + 10);
         NodeMemory after = NodeMemory.of(SERVER);
         report("4000 connections one after the other: " + (after.heapKib() - before.heapKib()) + " KiB more heap");
         assertThat(after.heapKib() - before.heapKib()).isLessThan(16 * 1024);
@@ -195,8 +199,10 @@ class HostileClientsTest {
             assertThat(http.read(ByteBuffer.allocate(1))).isEqualTo(-1);
             assertThat(tls.read(ByteBuffer.allocate(1))).isEqualTo(-1);
         }
-        assertThat(SERVER.standardOutput() + SERVER.standardError())
-                .contains("it looks like HTTP", "it looks like TLS");
+        // The node may close a connection before the log line is written.
+        Wait.await("the log names both protocols")
+                .untilAsserted(() -> assertThat(SERVER.standardOutput() + SERVER.standardError())
+                        .contains("it looks like HTTP", "it looks like TLS"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -48,7 +49,7 @@ class InternalTopicsTest {
             assertThat(e.getCause()).isInstanceOf(TopicExistsException.class);
         }
         try {
-            Clients.until(
+            Wait.until(
                     "it is shown",
                     () -> Clients.get(admin.listTopics(new ListTopicsOptions().listInternal(true))
                                     .names())

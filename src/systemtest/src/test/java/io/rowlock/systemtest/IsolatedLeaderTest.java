@@ -2,6 +2,8 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader that PostgreSQL and clients reach, and its followers do not. */
+@LongTier
 class IsolatedLeaderTest {
     private static final int RECORDS = 100;
     private static final String LEADER =
@@ -38,7 +41,7 @@ class IsolatedLeaderTest {
         Clients.fill(cluster, only, RECORDS);
         System.out.println("acknowledged by the others after " + (System.nanoTime() - start) / 1_000_000 + " ms");
         assertLedByAnother(topic);
-        Clients.until("all nodes are members", IsolatedLeaderTest::areAllMembers);
+        Wait.until("all nodes are members", IsolatedLeaderTest::areAllMembers);
         assertThat(Clients.readAll(cluster, only, Map.of())).hasSize(2 * RECORDS);
     }
 

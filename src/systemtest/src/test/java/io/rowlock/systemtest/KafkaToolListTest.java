@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaToolListTest {
     /** Of the tools that are run. */
-    static final String VERSION = "4.3.1";
+    static final String VERSION = "4.4.0";
 
     private static final String TABLE = "/kafka-tools.csv";
 
@@ -78,6 +79,7 @@ class KafkaToolListTest {
         all.put("@topics", file(directory, "topics", "{\"version\":1,\"topics\":[{\"topic\":\"" + topic + "\"}]}"));
         all.put("@plan", file(directory, "plan", json(topic, "\"replicas\":[1]")));
         all.put("@offsets", file(directory, "offsets", json(scratch, "\"offset\":2")));
+        all.put("@worker", file(directory, "worker", connectWorker()));
         all.put("@empty", file(directory, "empty", ""));
         all.put("@topic", topic);
         all.put("@scratch", scratch);
@@ -93,6 +95,21 @@ class KafkaToolListTest {
                         .resolve(topic + "-0/00000000000000000000.log")
                         .toString());
         return all;
+    }
+
+    private String connectWorker() {
+        return """
+                bootstrap.servers=%1$s
+                group.id=%2$s
+                key.converter=org.apache.kafka.connect.storage.StringConverter
+                value.converter=org.apache.kafka.connect.storage.StringConverter
+                config.storage.topic=%2$s-configs
+                config.storage.replication.factor=1
+                offset.storage.topic=%2$s-offsets
+                offset.storage.replication.factor=1
+                status.storage.topic=%2$s-status
+                status.storage.replication.factor=1
+                """.formatted(server.bootstrap(), Clients.uniqueName("tools-connect"));
     }
 
     private static String json(String topic, String what) {
@@ -129,7 +146,7 @@ class KafkaToolListTest {
     private static void run(String tool, String[] words, String verdict, String expected) {
         if (verdict.equals("endless")) {
             try (RunningCommand running = RunningCommand.start(KafkaTool.command(tool, List.of(words)))) {
-                Clients.until(expected, () -> running.outLines().stream().anyMatch(line -> line.contains(expected)));
+                Wait.until(expected, () -> running.outLines().stream().anyMatch(line -> line.contains(expected)));
             }
             return;
         }

@@ -18,6 +18,9 @@ class KafkaToolsTest {
     private static final String PRODUCER = "org.apache.kafka.tools.ConsoleProducer";
     private static final String CONSUMER = "org.apache.kafka.tools.consumer.ConsoleConsumer";
 
+    /** The console producer's default is 1.5 s with 3 retries, so it drops records when the broker stalls. */
+    static final String REQUEST_TIMEOUT = "--request-timeout-ms=60000";
+
     @Test
     void theTopicToolCreatesListsDescribesAndDeletes(ServerProcess server) {
         String topic = Clients.uniqueName("tool");
@@ -67,6 +70,7 @@ class KafkaToolsTest {
                                 server,
                                 "--topic",
                                 topic,
+                                REQUEST_TIMEOUT,
                                 "--reader-property",
                                 "parse.key=true",
                                 "--compression-codec",
@@ -96,7 +100,7 @@ class KafkaToolsTest {
     @Test
     void theConsoleConsumerStartsAtTheOffsetItIsGiven(ServerProcess server) {
         String topic = Clients.topic(server, "console-offset", 1, Map.of());
-        KafkaTool.runWithInput("a\nb\nc\nd\n", PRODUCER, withServer(server, "--topic", topic))
+        KafkaTool.runWithInput("a\nb\nc\nd\n", PRODUCER, withServer(server, "--topic", topic, REQUEST_TIMEOUT))
                 .expectSuccess();
 
         CommandResult read = KafkaTool.run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,24 +62,17 @@ class KcatGroupTest {
         return partitions;
     }
 
-    private static void await(String what, BooleanSupplier condition, RunningCommand... members) {
-        long deadline = System.nanoTime() + Clients.PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("not within " + Clients.PATIENCE + ": " + what + "\n"
-                        + Arrays.stream(members).map(RunningCommand::toString).collect(Collectors.joining("\n")));
-            }
-            pause();
-        }
+    private static void awaitRecords(int count, RunningCommand... members) {
+        Wait.await(count + " records are consumed")
+                .untilAsserted(() ->
+                        assertThat(consumed(members)).as("%s", List.of(members)).hasSizeGreaterThanOrEqualTo(count));
     }
 
-    private static void pause() {
-        try {
-            Thread.sleep(20);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
+    private static void awaitShared(RunningCommand first, RunningCommand second) {
+        Wait.await("each member has 2 partitions")
+                .untilAsserted(() -> assertThat(share(first, second))
+                        .as("%s%n%s", first, second)
+                        .isTrue());
     }
 
     private static List<String> consumed(RunningCommand... members) {
@@ -118,18 +111,20 @@ class KcatGroupTest {
         String topic = Clients.topic(server, "kcat-group", PARTITIONS, Map.of());
         List<String> produced = new ArrayList<>(produce(server, topic, "a"));
         try (RunningCommand first = member(server, topic)) {
-            await("the first 40 records", () -> consumed(first).size() >= 40, first);
+            awaitRecords(40, first);
             try (RunningCommand second = member(server, topic)) {
-                await("two partitions each", () -> share(first, second), first, second);
+                awaitShared(first, second);
                 produced.addAll(produce(server, topic, "b"));
-                await("the next 40", () -> consumed(first, second).size() >= 80, first, second);
+                awaitRecords(80, first, second);
                 assertThat(consumed(first, second)).containsExactlyInAnyOrderElementsOf(produced);
                 assertThat(second.outLines()).hasSize(20);
 
                 assertThat(second.stop().expectSuccess().exitCode()).isZero();
-                await("all partitions for who stays", () -> owned(first).size() == PARTITIONS, first);
+                Wait.await("the remaining member has all partitions")
+                        .untilAsserted(
+                                () -> assertThat(owned(first)).as("%s", first).hasSize(PARTITIONS));
                 produced.addAll(produce(server, topic, "c"));
-                await("the last 40", () -> consumed(first, second).size() >= 120, first, second);
+                awaitRecords(120, first, second);
                 assertThat(consumed(first, second)).containsExactlyInAnyOrderElementsOf(produced);
             }
             first.stop().expectSuccess();
@@ -138,7 +133,7 @@ class KcatGroupTest {
 
         List<String> afterwards = produce(server, topic, "d");
         try (RunningCommand next = member(server, topic)) {
-            await("what came meanwhile", () -> consumed(next).size() >= 40, next);
+            awaitRecords(40, next);
             assertThat(consumed(next)).containsExactlyInAnyOrderElementsOf(afterwards);
         }
     }
@@ -157,16 +152,19 @@ class KcatGroupTest {
         String[] config = {"-X", "session.timeout.ms=15000"};
         try (RunningCommand first = member(server, topic, config);
                 RunningCommand second = member(server, topic, config)) {
-            await("two partitions each", () -> share(first, second), first, second);
+            awaitShared(first, second);
             List<String> produced = produce(server, topic, "a");
-            await("40 records", () -> consumed(first, second).size() >= 40, first, second);
+            awaitRecords(40, first, second);
             assertThat(consumed(first, second)).containsExactlyInAnyOrderElementsOf(produced);
             assertThat(second.outLines()).hasSize(20);
 
             second.kill();
             produced.addAll(produce(server, topic, "b"));
             // Of what the killed member had not committed the other may read some again.
-            await("all since", () -> consumed(first, second).containsAll(produced), first, second);
+            Wait.await("all records are consumed")
+                    .untilAsserted(() -> assertThat(consumed(first, second))
+                            .as("%s%n%s", first, second)
+                            .containsAll(produced));
             assertThat(owned(first)).hasSize(PARTITIONS);
         }
     }

@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * is read: what was there before is there unchanged, epochs grew, and every acknowledged record stands where it was acknowledged,
  * those of the idempotent producers once and in order. {@code -Drowlock.systemtest.kills=50} for more rounds.
  */
+@LongTier
 class KillLoopTest {
     private static final int IDEMPOTENT = 2;
     private static final int PRODUCERS = IDEMPOTENT + 1;
@@ -89,12 +92,8 @@ class KillLoopTest {
         return acknowledged.stream().mapToLong(Map::size).sum();
     }
 
-    private void awaitAcknowledged(long count) throws InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (total() < count && failures.isEmpty()) {
-            assertThat(System.nanoTime()).as("records are acknowledged").isLessThan(deadline);
-            Thread.sleep(5);
-        }
+    private void awaitAcknowledged(long count) {
+        Wait.until(count + " records are acknowledged", () -> total() >= count || !failures.isEmpty());
     }
 
     private void produce(NumberedRecords records, int producer) {

@@ -3,6 +3,9 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -23,14 +26,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A million records of mixed sizes from five idempotent producers, one for each codec, while the broker is killed with SIGKILL and restarted five times:
+ * Records of mixed sizes from five idempotent producers, one for each codec, while the broker is killed with SIGKILL and restarted several times:
  * afterwards every record is there once, in the order it was sent, at the offset that was acknowledged.
  */
+@BothTiers
 class KillTest {
     private static final int PRODUCERS = 5;
-    private static final int RECORDS_OF_EACH = 200_000;
+    private static final int RECORDS_OF_EACH = Tier.choose(40_000, 200_000);
     private static final int PARTITIONS = 6;
-    private static final int KILLS = 5;
+    private static final int KILLS = Tier.choose(2, 5);
 
     private static final ServerProcess server = Target.current().create("kill", Map.of());
 
@@ -48,7 +52,8 @@ class KillTest {
     void everyAcknowledgedRecordIsThereOnceAndInOrder() throws InterruptedException {
         server.start();
         // Small segments, so that every restart recovers several files of a partition.
-        String topic = Clients.topic(server, "killed", PARTITIONS, Map.of("segment.bytes", "8388608"));
+        String topic =
+                Clients.topic(server, "killed", PARTITIONS, Map.of("segment.bytes", Tier.choose("1048576", "8388608")));
         NumberedRecords records = new NumberedRecords(topic, PARTITIONS);
         for (long[] ofOne : offsets) {
             Arrays.fill(ofOne, -1);
@@ -107,14 +112,15 @@ class KillTest {
         acknowledged.incrementAndGet();
     }
 
-    private void killAndRestartWhileRecordsFlow() throws InterruptedException {
+    private void killAndRestartWhileRecordsFlow() {
         long all = (long) PRODUCERS * RECORDS_OF_EACH;
         for (int kill = 1; kill <= KILLS; kill++) {
-            while (acknowledged.get() < all * kill / (KILLS + 1)) {
-                if (!failures.isEmpty()) {
-                    return;
-                }
-                Thread.sleep(5);
+            long count = all * kill / (KILLS + 1);
+            Wait.await(count + " records are acknowledged")
+                    .atMost(Duration.ofHours(1))
+                    .until(() -> acknowledged.get() >= count || !failures.isEmpty());
+            if (!failures.isEmpty()) {
+                return;
             }
             server.kill();
             server.start();

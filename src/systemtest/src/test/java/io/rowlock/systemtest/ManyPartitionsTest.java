@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.load.ManyPartitions;
-import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** More partitions than files may be open: all are served, across a kill and a stop, and the handles stay bounded. */
+@LongTier
 class ManyPartitionsTest {
     private static final int PARTITIONS = 2_000;
     private static final int OPEN_FILES = 128;
@@ -27,10 +28,8 @@ class ManyPartitionsTest {
     /** 128 + 15: ended by SIGTERM, in order. */
     private static final int STOPPED = 143;
 
-    private static final ServerProcess server = RowlockProcess.in(
-            Target.freshHome("many-partitions"),
-            List.of("-Xmx768m"),
-            Map.of("rowlock.log.open-files", Integer.toString(OPEN_FILES)));
+    private static final ServerProcess server = TestServers.node(
+            "many-partitions", Map.of("rowlock.log.open-files", Integer.toString(OPEN_FILES)), "-Xmx768m");
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(server);

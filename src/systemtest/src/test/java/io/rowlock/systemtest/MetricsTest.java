@@ -2,8 +2,10 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.docs.MarkdownTable;
-import io.rowlock.systemtest.process.ProjectLayout;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.Release;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,26 +59,13 @@ class MetricsTest {
                     .isNotNull();
         }
         String lag = "rowlock_group_lag_records{group=" + group + "}";
-        try {
-            Clients.until(
-                    "the lag of the group is told by nodes that hold their leases", Duration.ofMillis(200), () -> {
-                        try {
-                            seen = scrape();
-                        } catch (NoSuchElementException slow) {
-                            return false;
-                        }
-                        return seen.sum(lag) == RECORDS / 2.0 && seen.sum("rowlock_lease_held") == Cluster.NODES;
-                    });
-        } catch (AssertionError e) {
-            throw new AssertionError(
-                    "%s, but a lag of %s, %s leases, and the commits %s"
-                            .formatted(
-                                    e.getMessage(),
-                                    seen.sum(lag),
-                                    seen.sum("rowlock_lease_held"),
-                                    cluster.query("SELECT committed_offset FROM rowlock.committed_offset")),
-                    e);
-        }
+        Wait.await("all nodes hold their leases, and one reports the lag of the group")
+                .pollInterval(Duration.ofMillis(200))
+                .untilAsserted(() -> {
+                    seen = scrape();
+                    assertThat(seen.sum(lag)).as(lag).isEqualTo(RECORDS / 2.0);
+                    assertThat(seen.sum("rowlock_lease_held")).as("leases").isEqualTo(Cluster.NODES);
+                });
     }
 
     private static void consumeHalf() {
@@ -140,11 +128,25 @@ class MetricsTest {
         MarkdownTable table = new MarkdownTable("metric", "kind", "labels", "meaning");
         seen.types().forEach((name, kind) -> {
             if (name.startsWith("rowlock_")) {
-                Set<String> labels = seen.labels(kind.equals("histogram") ? name + "_count" : name);
-                table.row("`" + name + "`", kind, String.join(", ", labels), seen.meaning(name));
+                table.row("`" + name + "`", kind, String.join(", ", labels(name, kind)), seen.meaning(name));
             }
         });
         assertThat(read("docs/metrics.md")).contains("\n" + table + "\n");
+    }
+
+    /** Each line of the file has a name, a type and the labels. */
+    @Test
+    void releasedMetricsKeepTheirTypesAndLabels() {
+        assertThat(Release.lines("metrics.txt")).isNotEmpty().allSatisfy(line -> {
+            List<String> words = List.of(line.split(" "));
+            assertThat(seen.types()).containsEntry(words.get(0), words.get(1));
+            assertThat(labels(words.get(0), words.get(1)))
+                    .containsExactlyInAnyOrderElementsOf(words.subList(2, words.size()));
+        });
+    }
+
+    private static Set<String> labels(String name, String type) {
+        return seen.labels(type.equals("histogram") ? name + "_count" : name);
     }
 
     @Test

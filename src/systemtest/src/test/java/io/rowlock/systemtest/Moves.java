@@ -1,5 +1,6 @@
 package io.rowlock.systemtest;
 
+import io.rowlock.testkit.wait.Wait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class Moves {
 
     /** Returns when nothing moves any more, and all are where they are to be, in sync and led. */
     static void awaitMoved(Admin admin, String topic, List<List<Integer>> targets) {
-        Clients.until("all partitions are on " + targets, () -> {
+        Wait.until("all partitions are on " + targets, () -> {
             if (!Clients.get(admin.listPartitionReassignments().reassignments()).isEmpty()) {
                 return false;
             }

@@ -2,6 +2,7 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.LongTier;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A consumer that names its rack reads from the replica there (KIP-392), and goes on from the leader when that node dies. */
+@LongTier
 class NearestReplicaTest {
     private static final int LEADER = 1;
     private static final int NEAREST = 2;

@@ -3,20 +3,20 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What a node tells over HTTP, asked as Kubernetes and Prometheus do: on a new connection, and not for long. */
 final class NodeHttp {
     private static final Duration LIMIT = Duration.ofSeconds(8);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final int OK = 200;
 
     private final RowlockProcess node;
@@ -61,16 +61,11 @@ final class NodeHttp {
     }
 
     private void await(String what, String probe, Predicate<Answer> awaited) {
-        List<String> last = new ArrayList<>(List.of("no answer"));
-        try {
-            Clients.until(what, Duration.ofMillis(50), () -> {
-                Optional<Answer> answer = ask("/q/health/" + probe);
-                answer.ifPresent(each -> last.set(0, each.body()));
-                return answer.filter(awaited).isPresent();
-            });
-        } catch (AssertionError e) {
-            throw new AssertionError(e.getMessage() + ", but " + last.get(0), e);
-        }
+        Wait.await(what)
+                .pollInterval(POLL_INTERVAL)
+                .until(
+                        () -> ask("/q/health/" + probe),
+                        answer -> answer.filter(awaited).isPresent());
     }
 
     /** Whether there is any answer. */
@@ -87,7 +82,10 @@ final class NodeHttp {
 
     /** All metrics, as Prometheus reads them. */
     String metrics() {
-        Answer answer = ask("/q/metrics").orElseThrow();
+        Answer answer = Wait.await("the node responds with its metrics")
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> ask("/q/metrics"), Optional::isPresent)
+                .orElseThrow();
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(OK);
         return answer.body();
     }

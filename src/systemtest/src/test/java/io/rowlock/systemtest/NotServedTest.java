@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ class NotServedTest {
         try {
             consumer.subscribe(List.of(Clients.topic(server, "not-served", 1, Map.of())));
             // This client says so only at the end of a poll.
-            assertThatThrownBy(() -> Clients.until("told so", () -> consumer.poll(Duration.ofMillis(100)) == null))
+            assertThatThrownBy(() -> Wait.until("told so", () -> consumer.poll(Duration.ofMillis(100)) == null))
                     .isInstanceOf(UnsupportedVersionException.class);
         } finally {
             consumer.close(Duration.ZERO);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ class OffsetCommitTest {
     }
 
     private static void pollUntilAssigned(Consumer<byte[], byte[]> consumer, int count) {
-        Clients.until(count + " partitions assigned", () -> {
+        Wait.until(count + " partitions assigned", () -> {
             consumer.poll(Duration.ofMillis(50));
             return consumer.assignment().size() == count;
         });
@@ -88,7 +89,7 @@ class OffsetCommitTest {
         TopicPartition partition = new TopicPartition(Clients.topic(server, "asynchronous", 1, Map.of()), 0);
         try (Consumer<byte[], byte[]> consumer = consumer(server, Map.of())) {
             consumer.assign(List.of(partition));
-            Clients.until("200 commits are kept", () -> areKeptInOrder(consumer, partition));
+            Wait.until("200 commits are kept", () -> areKeptInOrder(consumer, partition));
             assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(199));
         }
     }
@@ -108,7 +109,7 @@ class OffsetCommitTest {
                 }
             });
         }
-        Clients.until("200 answers", () -> {
+        Wait.until("200 answers", () -> {
             consumer.poll(Duration.ofMillis(10));
             return answered.get() == 200;
         });
@@ -123,7 +124,7 @@ class OffsetCommitTest {
             Map<String, Object> often = Map.of("enable.auto.commit", true, "auto.commit.interval.ms", 50);
             try (Consumer<byte[], byte[]> consumer = consumer(server, often)) {
                 consumer.subscribe(List.of(partitions.get(0).topic()));
-                Clients.until("committed while polling", () -> {
+                Wait.until("committed while polling", () -> {
                     consumer.poll(Duration.ofMillis(20));
                     return Clients.committed(admin, group)
                             .equals(Map.of(partitions.get(0), 10L, partitions.get(1), 10L));
@@ -158,7 +159,7 @@ class OffsetCommitTest {
                     })) {
                 try (Admin admin = Clients.admin(server)) {
                     Map<TopicPartition, Long> all = Map.of(partitions.get(0), 10L, partitions.get(1), 10L);
-                    Clients.until(
+                    Wait.until(
                             "the quick one has read all",
                             () -> Clients.committed(admin, group).equals(all));
 
@@ -204,7 +205,7 @@ class OffsetCommitTest {
                 pollUntilAssigned(second, 1);
             });
             boolean[] refused = {false};
-            Clients.until("the second has joined", () -> {
+            Wait.until("the second has joined", () -> {
                 first.poll(Duration.ZERO);
                 try {
                     first.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0)));
@@ -245,14 +246,14 @@ class OffsetCommitTest {
             consumer.commitSync(Map.of(gone, new OffsetAndMetadata(5), stays, new OffsetAndMetadata(5)));
             Clients.done(admin.deleteTopics(List.of(topic)).all());
 
-            Clients.until(
+            Wait.until(
                     "the offset is gone", () -> Clients.committed(admin, group).equals(Map.of(stays, 5L)));
             AtomicInteger refused = new AtomicInteger();
             consumer.commitAsync(Map.of(gone, new OffsetAndMetadata(6)), (offsets, failure) -> {
                 assertThat(failure).rootCause().isInstanceOf(UnknownTopicOrPartitionException.class);
                 refused.incrementAndGet();
             });
-            Clients.until("the commit is refused", () -> {
+            Wait.until("the commit is refused", () -> {
                 consumer.poll(Duration.ofMillis(20));
                 return refused.get() == 1;
             });

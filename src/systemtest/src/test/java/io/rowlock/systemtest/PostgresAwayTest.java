@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -16,8 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** PostgreSQL is not in the way of a record: while it is away what exists is served, and when it is back all resumes by itself. */
 class PostgresAwayTest {
-    private static final RowlockProcess node =
-            RowlockProcess.in(Target.freshHome("postgres-away"), List.of("-Xmx256m"), Map.of());
+    private static final RowlockProcess node = TestServers.node("postgres-away", Map.of());
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(node);
@@ -58,13 +59,7 @@ class PostgresAwayTest {
 
     /** The node starts its PostgreSQL again by itself. */
     private static ProcessHandle awaitAnother(ProcessHandle dead) {
-        long deadline = System.nanoTime() + Clients.PATIENCE.toNanos();
-        while (true) {
-            ProcessHandle found = node.postmaster().orElse(dead);
-            if (found.pid() != dead.pid()) {
-                return found;
-            }
-            assertThat(System.nanoTime()).as("deadline for a new PostgreSQL").isLessThan(deadline);
-        }
+        return Wait.await("a new PostgreSQL runs")
+                .until(() -> node.postmaster().orElse(dead), found -> found.pid() != dead.pid());
     }
 }

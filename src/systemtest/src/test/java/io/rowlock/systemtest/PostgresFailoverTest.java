@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** The primary of a PostgreSQL with a synchronous standby dies: the address of both is all that a node needs to go on. */
+@LongTier
 class PostgresFailoverTest {
 
     @Test
@@ -22,17 +25,18 @@ class PostgresFailoverTest {
         assumeTrue(Target.current() == Target.ROWLOCK);
         Optional<Path> programs = PostgresPair.programs();
         RequiredTool.isThere(programs.isPresent(), "a whole PostgreSQL", "apt-get install postgresql");
-        try (PostgresPair postgres = new PostgresPair(programs.orElseThrow(), Target.freshHome("postgres-pair"));
-                RowlockProcess node = RowlockProcess.in(
-                        Target.freshHome("failover-of-postgres"),
-                        List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
+        try (PostgresPair postgres = new PostgresPair(programs.orElseThrow(), TestServers.freshHome("postgres-pair"));
+                RowlockProcess node = TestServers.node(
+                        "failover-of-postgres",
                         Map.of(
                                 "quarkus.datasource.jdbc.url",
                                 postgres.url(),
                                 "quarkus.datasource.username",
                                 PostgresPair.USER,
                                 "quarkus.datasource.password",
-                                "none"))) {
+                                "none",
+                                "rowlock.database.start-timeout",
+                                "2m"))) {
             node.start();
             String before = Clients.topic(node, "before", 1, Map.of());
             TopicPartition partition = new TopicPartition(before, 0);

@@ -7,7 +7,10 @@ import io.rowlock.systemtest.process.Link;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TcpProxy;
-import java.util.List;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -24,7 +27,7 @@ class PostgresLateTest {
     @BeforeAll
     static void startPostgres() {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        postgres = PostgresServer.start(Target.freshHome("late-postgres"));
+        postgres = PostgresServer.start(TestServers.freshHome("late-postgres"));
         postgres.stop();
         address = new TcpProxy(postgres::port, connection -> new Link());
     }
@@ -37,10 +40,9 @@ class PostgresLateTest {
         }
     }
 
-    private static RowlockProcess waiting(String limit) throws InterruptedException {
-        RowlockProcess node = RowlockProcess.in(
-                Target.freshHome("late"),
-                List.of("-Xmx256m"),
+    private static RowlockProcess waiting(String limit) {
+        RowlockProcess node = TestServers.node(
+                "late",
                 Map.of(
                         "quarkus.datasource.jdbc.url",
                         "jdbc:postgresql://127.0.0.1:" + address.port() + "/postgres",
@@ -51,14 +53,17 @@ class PostgresLateTest {
                         "rowlock.database.start-timeout",
                         limit));
         node.launch();
-        while (!node.standardOutput().contains("PostgreSQL is not there yet")) {
-            assertThat(node.isAlive()).as(node.output()).isTrue();
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
+        Wait.await("the node waits for PostgreSQL")
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> {
+                    assertThat(node.isAlive()).as(node::output).isTrue();
+                    return node.standardOutput().contains("PostgreSQL is not there yet");
+                });
         return node;
     }
 
     @Test
+    @LongTier
     void theNodeServesOnceItIsThere() throws InterruptedException {
         try (RowlockProcess node = waiting("2m")) {
             TimeUnit.SECONDS.sleep(LONGER_THAN_BY_DEFAULT_S);
@@ -71,7 +76,7 @@ class PostgresLateTest {
     }
 
     @Test
-    void theWaitEndsWithTheNode() throws InterruptedException {
+    void theWaitEndsWithTheNode() {
         try (RowlockProcess node = waiting("1h")) {
             assertThat(node.stop()).isEqualTo(143);
             assertThat(node.standardError()).isEmpty();

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.testkit.tier.LongTier;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Each round brings every fault once, and ends with a rolling restart and a look at the whole history. {@code -Drowlock.systemtest.faults=PT8H} makes rounds
  * for eight hours instead of one round, {@code -Drowlock.systemtest.seed=<number>} in that order.
  */
+@LongTier
 class RandomFaultsTest {
     private static final Duration LENGTH = Duration.parse(System.getProperty("rowlock.systemtest.faults", "PT0S"));
     /** The same in every build, so that what goes wrong comes of the change. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A socket that says exactly the bytes it is told to, right or wrong. */
 final class RawConnection implements AutoCloseable {
-    private static final int PATIENCE_MS = 20_000;
+    private static final int PATIENCE_MS = (int) Clients.PATIENCE.toMillis();
 
     private final Socket socket;
     private final OutputStream out;

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -81,10 +82,8 @@ final class RawGroup implements AutoCloseable {
         ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, version);
         byte[] frame = new byte[bytes.remaining()];
         bytes.get(frame);
-        ByteBuffer received = ask(api, frame);
-        while (isToAskAgain(received.duplicate(), header)) {
-            received = ask(api, frame);
-        }
+        ByteBuffer received = Wait.await("the coordinator is loaded")
+                .until(() -> ask(api, frame), response -> !isToAskAgain(response.duplicate(), header));
         ResponseHeader.parse(received, api.responseHeaderVersion(version));
         answer.read(new ByteBufferAccessor(received), version);
         if (received.hasRemaining()) {

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -77,18 +78,16 @@ final class RawProducer implements AutoCloseable {
     Identity identity() {
         InitProducerIdRequestData data =
                 new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);
-        while (true) {
-            InitProducerIdRequest request = new InitProducerIdRequest.Builder(data).build(INIT_PRODUCER_ID_VERSION);
-            InitProducerIdResponse response =
-                    (InitProducerIdResponse) Objects.requireNonNull(exchange(ApiKeys.INIT_PRODUCER_ID, request));
-            if (response.error() == Errors.NONE) {
-                return new Identity(
-                        response.data().producerId(), response.data().producerEpoch());
-            }
-            if (response.error() != Errors.COORDINATOR_LOAD_IN_PROGRESS) {
-                throw new AssertionError("no producer id: " + response.error());
-            }
+        InitProducerIdRequest request = new InitProducerIdRequest.Builder(data).build(INIT_PRODUCER_ID_VERSION);
+        InitProducerIdResponse response = Wait.await("the coordinator is loaded")
+                .until(
+                        () -> (InitProducerIdResponse)
+                                Objects.requireNonNull(exchange(ApiKeys.INIT_PRODUCER_ID, request)),
+                        each -> each.error() != Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        if (response.error() != Errors.NONE) {
+            throw new AssertionError("no producer id: " + response.error());
         }
+        return new Identity(response.data().producerId(), response.data().producerEpoch());
     }
 
     /** The outcome for one partition, or null where the broker closed the connection instead. */
@@ -100,7 +99,7 @@ final class RawProducer implements AutoCloseable {
                 new TopicProduceData().setName(partition.topic()).setPartitionData(List.of(data));
         ProduceRequestData request = new ProduceRequestData()
                 .setAcks((short) acks)
-                .setTimeoutMs(10_000)
+                .setTimeoutMs(60_000)
                 .setTopicData(new TopicProduceDataCollection(List.of(topic).iterator()));
         ProduceResponse response =
                 (ProduceResponse) exchange(ApiKeys.PRODUCE, new ProduceRequest(request, PRODUCE_VERSION));

@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -119,15 +120,15 @@ final class RawTopic implements AutoCloseable {
                         .setPartitions(List.of(new OffsetCommitRequestPartition()
                                 .setPartitionIndex(0)
                                 .setCommittedOffset(offset)))));
-        while (true) {
-            OffsetCommitResponse response = requests.ask(
-                    ApiKeys.OFFSET_COMMIT, new OffsetCommitRequest(data, COMMIT_BY_ID), OffsetCommitResponse.class);
-            Errors error = Errors.forCode(
-                    response.data().topics().get(0).partitions().get(0).errorCode());
-            if (error != Errors.COORDINATOR_LOAD_IN_PROGRESS) {
-                return error;
-            }
-        }
+        return Wait.await("the coordinator is loaded")
+                .until(() -> commitOnce(data), error -> error != Errors.COORDINATOR_LOAD_IN_PROGRESS);
+    }
+
+    private Errors commitOnce(OffsetCommitRequestData data) {
+        OffsetCommitResponse response = requests.ask(
+                ApiKeys.OFFSET_COMMIT, new OffsetCommitRequest(data, COMMIT_BY_ID), OffsetCommitResponse.class);
+        return Errors.forCode(
+                response.data().topics().get(0).partitions().get(0).errorCode());
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.KafkaTool;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Partitions move between nodes under clients that keep their default retries, whoever dies meanwhile. */
+@LongTier
 class ReassignmentTest {
     private static final int NODES = 4;
     private static final List<List<Integer>> FROM = List.of(List.of(1, 2), List.of(2, 1), List.of(1, 2), List.of(2, 1));
@@ -58,7 +61,7 @@ class ReassignmentTest {
             cluster.node(3).start();
             Moves.awaitMoved(admin, topic, TO);
             work.awaitProgress();
-            Clients.until("nodes 1 and 2 have no files of it", () -> !hasFiles(1, topic) && !hasFiles(2, topic));
+            Wait.until("nodes 1 and 2 have no files of it", () -> !hasFiles(1, topic) && !hasFiles(2, topic));
             // And back, while one that has a partition to give dies.
             Moves.move(admin, topic, FROM);
             cluster.node(4).kill();
@@ -79,13 +82,17 @@ class ReassignmentTest {
             cluster.node(2).stop();
             cluster.node(3).stop();
             Moves.move(admin, topic, List.of(List.of(2)));
-            assertThat(reassignment(admin.listPartitionReassignments(Set.of(partition)), partition)
-                            .addingReplicas())
-                    .containsExactly(2);
+            // The admin client may list at a node that has not received the change yet.
+            Wait.await("the reassignment to node 2 is listed")
+                    .untilAsserted(() -> assertThat(
+                                    reassignment(admin.listPartitionReassignments(Set.of(partition)), partition)
+                                            .addingReplicas())
+                            .containsExactly(2));
             Moves.move(admin, topic, List.of(List.of(3)));
-            assertThat(reassignment(admin.listPartitionReassignments(), partition)
-                            .replicas())
-                    .containsExactly(3, 1);
+            Wait.await("the reassignment to node 3 is listed")
+                    .untilAsserted(() -> assertThat(reassignment(admin.listPartitionReassignments(), partition)
+                                    .replicas())
+                            .containsExactly(3, 1));
             assertThat(cluster.query("SELECT waits_for[1] FROM rowlock.v_reassignments"))
                     .containsExactly(3);
             Clients.done(admin.alterPartitionReassignments(Map.of(partition, Optional.empty()))
@@ -93,7 +100,7 @@ class ReassignmentTest {
             Moves.awaitMoved(admin, topic, List.of(List.of(1)));
             Moves.move(admin, topic, List.of(List.of(4)));
             Moves.awaitMoved(admin, topic, List.of(List.of(4)));
-            Clients.until(
+            Wait.until(
                     "node 4 alone has it", () -> nodesThatHave(admin, partition).equals(Set.of(4)));
         }
         assertThat(Clients.readAll(cluster, List.of(partition), Map.of())).hasSize(RECORDS_BEFORE);
@@ -120,7 +127,7 @@ class ReassignmentTest {
             Files.writeString(
                     plan, cluster.queryText("SELECT rowlock.drain_plan(1)").get(0));
             reassign("--execute", "--reassignment-json-file", plan.toString(), "--throttle", "50000000");
-            Clients.until("the plan is done", () -> {
+            Wait.until("the plan is done", () -> {
                 String told = reassign("--verify", "--reassignment-json-file", plan.toString());
                 // A node that has not heard of the plan yet knows of no reassignment.
                 return !told.contains("in progress") && !told.contains("no active reassignment");
@@ -145,6 +152,8 @@ class ReassignmentTest {
 
     private static PartitionReassignment reassignment(
             ListPartitionReassignmentsResult answer, TopicPartition partition) {
-        return Objects.requireNonNull(Clients.get(answer.reassignments()).get(partition));
+        Map<TopicPartition, PartitionReassignment> listed = Clients.get(answer.reassignments());
+        assertThat(listed).containsKey(partition);
+        return Objects.requireNonNull(listed.get(partition));
     }
 }

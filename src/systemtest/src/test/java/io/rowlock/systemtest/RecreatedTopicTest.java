@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ class RecreatedTopicTest {
 
     /** Creates the topic again, or finds that a producer's question brought it into being; its new id. */
     private Uuid recreate(String topic, Uuid former) {
-        Clients.until("the topic is another", () -> {
+        Wait.until("the topic is another", () -> {
             try {
                 Clients.done(admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
                         .all());
@@ -93,7 +94,7 @@ class RecreatedTopicTest {
 
     /** Apache Kafka's broker hears of it a moment after its controller answered. */
     private void awaitUnknown(Uuid id) {
-        Clients.until("the topic is unknown", () -> raw.metadata(13, id).errorCode() == Errors.UNKNOWN_TOPIC_ID.code());
+        Wait.until("the topic is unknown", () -> raw.metadata(13, id).errorCode() == Errors.UNKNOWN_TOPIC_ID.code());
     }
 
     @Test
@@ -185,7 +186,7 @@ class RecreatedTopicTest {
             consumer.commitSync();
 
             delete(topic);
-            Clients.until(
+            Wait.until(
                     "the committed offset is gone",
                     () -> Clients.committed(admin, group).isEmpty());
             recreate(topic, first);
@@ -235,12 +236,12 @@ class RecreatedTopicTest {
                     }
                 }
             });
-            Clients.until("records are written", () -> acknowledged.size() > 500);
+            Wait.until("records are written", () -> acknowledged.size() > 500);
             List<Integer> inTheFirst = new ArrayList<>(acknowledged);
             delete(topic);
             recreate(topic, first);
             int before = sent.get();
-            Clients.until(
+            Wait.until(
                     "records are written again", () -> acknowledged.stream().anyMatch(number -> number > before + 500));
             stop.set(true);
             sending.get();

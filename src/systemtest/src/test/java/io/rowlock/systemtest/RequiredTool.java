@@ -9,18 +9,18 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /** The rule for tests that need a program which the build does not bring: where it is missing they are skipped, on CI they fail. */
-final class RequiredTool {
+public final class RequiredTool {
     private RequiredTool() {}
 
     /** @param advice how to get it, in brackets after its name */
-    static void isThere(boolean found, String tool, String advice) {
+    public static void isThere(boolean found, String tool, String advice) {
         if ("true".equals(System.getenv("CI"))) {
             assertThat(found).as("%s is there (%s)", tool, advice).isTrue();
         }
         assumeTrue(found, tool + " is not there (" + advice + ")");
     }
 
-    static boolean isOnPath(String program) {
+    public static boolean isOnPath(String program) {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }

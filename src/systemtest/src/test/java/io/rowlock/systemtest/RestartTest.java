@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ class RestartTest {
 
     /** As when the machine goes down: PostgreSQL finds its own files as a crash left them. */
     @Test
+    @LongTier
     void aKillOfPostgresBesideTheNodeKeepsEverything() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         everythingIsKeptOver(() -> {
@@ -129,6 +131,7 @@ class RestartTest {
     }
 
     @Test
+    @LongTier
     void aDeletedTopicStaysDeleted() {
         String topic = Clients.topic(server, "deleted", 1, Map.of());
         try (Admin admin = Clients.admin(server)) {

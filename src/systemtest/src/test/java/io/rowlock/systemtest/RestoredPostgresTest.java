@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * PostgreSQL comes back with the files of a backup, from before leaders and in-sync replicas changed: nothing that was acknowledged
  * is missing or doubled, and all goes on by itself.
  */
+@LongTier
 class RestoredPostgresTest {
     private static final List<List<Integer>> REPLICAS = List.of(
             List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(1, 3, 2), List.of(2, 1, 3), List.of(3, 2, 1));
@@ -83,7 +87,7 @@ class RestoredPostgresTest {
         /** Returns when records that are sent from now on are acknowledged in every partition. */
         void awaitProgress() {
             int sent = next;
-            Clients.until("every partition takes records", () -> {
+            Wait.until("every partition takes records", () -> {
                 assertThat(failures).isEmpty();
                 for (int partition = 0; partition < acknowledged.length(); partition++) {
                     if (acknowledged.get(partition) <= sent) {
@@ -124,7 +128,7 @@ class RestoredPostgresTest {
     @Test
     void nothingAcknowledgedIsLostWhenABackupIsPutBack() throws Exception {
         PostgresServer postgres = cluster.processes().postgres();
-        Path copy = Target.freshHome("restored-copy");
+        Path copy = TestServers.freshHome("restored-copy");
         String topic = Clients.topic(cluster, "restored", REPLICAS, TWO_IN_SYNC);
         try (Writer writer = new Writer(topic)) {
             writer.awaitProgress();
@@ -143,7 +147,7 @@ class RestoredPostgresTest {
             postgres.putBack(copy);
             postgres.startAgain();
             // Until a node is connected again and has noticed, the old leaders go on as if nothing had happened.
-            Clients.until("a new history has begun", () -> !history().equals(former));
+            Wait.until("a new history has begun", () -> !history().equals(former));
             requireNoticed();
             writer.awaitProgress();
             System.out.println("PostgreSQL was put back: every partition takes records again after "
@@ -159,10 +163,13 @@ class RestoredPostgresTest {
 
     /** Some node has said so, and nothing waits for any. */
     private static void requireNoticed() {
-        List<String> output = new ArrayList<>();
-        cluster.processes().nodes().forEach(node -> output.add(node.standardOutput() + node.standardError()));
-        assertThat(String.join("\n", output)).contains("PostgreSQL is older than before");
-        Clients.until(
+        // The new history can be visible in PostgreSQL before a node has logged it.
+        Wait.await("a node logs the restore")
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> assertThat(cluster.processes().nodes())
+                        .extracting(node -> node.standardOutput() + node.standardError())
+                        .anyMatch(output -> output.contains("PostgreSQL is older than before")));
+        Wait.until(
                 "no partition recovers",
                 () -> cluster.query("SELECT 1 FROM rowlock.v_recovering").isEmpty());
     }
@@ -171,7 +178,7 @@ class RestoredPostgresTest {
     @Test
     void partitionsThatMovedSinceAreFoundThoughAllNodesStartAnew() throws Exception {
         PostgresServer postgres = cluster.processes().postgres();
-        Path copy = Target.freshHome("moved-copy");
+        Path copy = TestServers.freshHome("moved-copy");
         String topic = Clients.topic(cluster, "moved", BEFORE_THE_MOVE, Map.of());
         try (Writer writer = new Writer(topic);
                 Admin admin = Clients.admin(cluster)) {
@@ -204,7 +211,7 @@ class RestoredPostgresTest {
     @Test
     void whoIsMissingIsNamedAndCanBeGivenUp() throws Exception {
         PostgresServer postgres = cluster.processes().postgres();
-        Path copy = Target.freshHome("missing-copy");
+        Path copy = TestServers.freshHome("missing-copy");
         String topic = Clients.topic(cluster, "orders", List.of(List.of(1, 2, 3)), TWO_IN_SYNC);
         List<TopicPartition> only = Clients.partitions(topic, 1);
         Clients.fill(cluster, only, RECORDS);
@@ -215,14 +222,14 @@ class RestoredPostgresTest {
         cluster.awaitDeposed(3);
         // What no node has heard of, none can miss afterwards.
         try (Admin admin = Clients.admin(cluster)) {
-            Clients.until("a node has heard of it", () -> nodesKnown(admin) < Cluster.NODES);
+            Wait.until("a node has heard of it", () -> nodesKnown(admin) < Cluster.NODES);
         }
         postgres.stop();
         postgres.putBack(copy);
         postgres.startAgain();
         String missing =
                 "SELECT 1 FROM rowlock.v_recovering WHERE topic = '%s' AND reported = '{1,2}' AND waits_for = '{3}'";
-        Clients.until(
+        Wait.until(
                 "the others have said what they have",
                 () -> !cluster.query(missing.formatted(topic)).isEmpty());
 
@@ -231,7 +238,7 @@ class RestoredPostgresTest {
         cluster.query("SELECT 1 FROM rowlock.go_on_without(3)");
         // Partitions of other tests may have nobody else.
         String waiting = "SELECT 1 FROM rowlock.v_recovering WHERE topic = '%s'";
-        Clients.until(
+        Wait.until(
                 "it waits for nobody",
                 () -> cluster.query(waiting.formatted(topic)).isEmpty());
         Clients.fill(cluster, only, RECORDS);

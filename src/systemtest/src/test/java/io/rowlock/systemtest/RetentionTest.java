@@ -8,6 +8,8 @@ import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -135,7 +137,7 @@ class RetentionTest {
         long before;
         try (Admin admin = Clients.admin(server)) {
             // As long as there are more, another segment of one MiB goes, and the log's start moves on.
-            Clients.until("old records are gone", () -> bytesOnDisk(partition) < 4L * MIB);
+            Wait.until("old records are gone", () -> bytesOnDisk(partition) < 4L * MIB);
             before = earliest(admin, partition);
             assertThat(before).isPositive();
             server.kill();
@@ -165,8 +167,8 @@ class RetentionTest {
             Clients.pollCount(consumer, 10);
             // Only while there is nothing to read: where a machine stands still, records would go unread.
             keepFor(admin, partition, "1000");
-            Clients.until("all are gone", () -> earliest(admin, partition) == 10);
-            Clients.until("the disk is empty", () -> bytesOnDisk(partition) == 0);
+            Wait.until("all are gone", () -> earliest(admin, partition) == 10);
+            Wait.until("the disk is empty", () -> bytesOnDisk(partition) == 0);
             keepFor(admin, partition, "-1");
             produce(partition, 1);
             assertThat(Clients.pollCount(consumer, 1))
@@ -221,6 +223,7 @@ class RetentionTest {
 
     /** Apache Kafka notes a new start only from time to time. */
     @Test
+    @LongTier
     void whatWasDeletedStaysSoOverAKill() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         TopicPartition partition = topic("killed", Map.of());
@@ -247,7 +250,7 @@ class RetentionTest {
                 "SELECT log_start_offset, oldest_offset, bytes > 10000, retention_ms, bytes_over = bytes - 1000,"
                         + " due_at - oldest_until = interval '1 hour' FROM rowlock.v_retention WHERE topic = '"
                         + partition.topic() + "'";
-        Clients.until("it is reported", () -> ask(question).equals("0 0 t 3600000 t t"));
+        Wait.until("it is reported", () -> ask(question).equals("0 0 t 3600000 t t"));
     }
 
     private static String ask(String question) {

@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +24,7 @@ class SecretsTest {
     @BeforeAll
     static void startPostgres() {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        postgres = PostgresServer.start(Target.freshHome("secrets-postgres"));
+        postgres = PostgresServer.start(TestServers.freshHome("secrets-postgres"));
     }
 
     @AfterAll
@@ -37,11 +38,17 @@ class SecretsTest {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("quarkus.datasource.jdbc.url", url);
         settings.put("quarkus.log.category.\"io.rowlock\".level", "DEBUG");
-        return RowlockProcess.in(Target.freshHome("secrets"), List.of("-Xmx256m"), settings);
+        return TestServers.node("secrets", settings);
     }
 
     private static Map<String, String> login(String password) {
-        return Map.of("quarkus.datasource.username", postgres.access().user(), "quarkus.datasource.password", password);
+        return Map.of(
+                "quarkus.datasource.username",
+                postgres.access().user(),
+                "quarkus.datasource.password",
+                password,
+                "rowlock.database.start-timeout",
+                "2m");
     }
 
     @Test
@@ -50,7 +57,7 @@ class SecretsTest {
         try (RowlockProcess node = node(postgres.access().url(), login(password))) {
             node.start();
             // It serves a moment before it says so.
-            Clients.until("it says so", () -> node.standardOutput().contains("serves Kafka clients"));
+            Wait.until("it says so", () -> node.standardOutput().contains("serves Kafka clients"));
             node.stop();
             assertThat(node.standardOutput() + node.standardError()).doesNotContain(password);
         }

@@ -33,10 +33,9 @@ final class SharedBroker implements ParameterResolver, TestExecutionExceptionHan
         return shared(context);
     }
 
-    /** The root store closes the broker after the last test of the run. */
+    /** With several forks each test class is a run of its own. The launcher session spans them, and closes the broker at its end. */
     private static ServerProcess shared(ExtensionContext context) {
-        return context.getRoot()
-                .getStore(NAMESPACE)
+        return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE)
                 .computeIfAbsent(
                         "broker",
                         key -> {

@@ -1,5 +1,6 @@
 package io.rowlock.systemtest;
 
+import io.rowlock.systemtest.process.TestServers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ final class SmallDisks implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
         for (int id = 1; id <= Cluster.NODES; id++) {
-            SmallDisk.mountIfPermitted(SmallDisk.Kind.TMPFS, Target.freshHome("disk-of-node-" + id), MEBIBYTES)
+            SmallDisk.mountIfPermitted(SmallDisk.Kind.TMPFS, TestServers.freshHome("disk-of-node-" + id), MEBIBYTES)
                     .ifPresent(disks::add);
         }
     }

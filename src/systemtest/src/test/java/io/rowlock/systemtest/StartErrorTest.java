@@ -3,8 +3,9 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,11 +27,9 @@ class StartErrorTest {
     private static final int DATABASE = 4;
     private static final int NODE_ID = 5;
     private static final int ADDRESS = 6;
-    private static final List<String> JVM_OPTIONS = List.of("-Xmx256m");
 
     /** Its lease lasts for as long as it may stand still: else the node that is refused its id would get it. */
-    private static RowlockProcess running =
-            RowlockProcess.in(Target.freshHome("first"), JVM_OPTIONS, Map.of("rowlock.lease.ttl", "5m"));
+    private static RowlockProcess running = TestServers.node("first", Map.of("rowlock.lease.ttl", "5m"));
 
     @BeforeAll
     static void startTheFirstNode() {
@@ -76,7 +75,9 @@ class StartErrorTest {
                 "quarkus.datasource.username",
                 "rowlock",
                 "quarkus.datasource.password",
-                password);
+                password,
+                "rowlock.database.start-timeout",
+                "2m");
     }
 
     private static String postgresPassword() throws IOException {
@@ -92,7 +93,7 @@ class StartErrorTest {
 
     @Test
     void aPostgresThatIsNotThere() {
-        int nobody = FreePorts.take(1).get(0);
+        int nobody = FreePorts.take();
         String sentence = refusal(
                 DATABASE,
                 Map.of(
@@ -101,8 +102,13 @@ class StartErrorTest {
                         "quarkus.datasource.username",
                         "rowlock",
                         "quarkus.datasource.password",
-                        "any"));
-        assertThat(sentence).contains("PostgreSQL").contains("127.0.0.1:" + nobody);
+                        "any",
+                        "rowlock.database.start-timeout",
+                        "2s"));
+        assertThat(sentence)
+                .contains("PostgreSQL")
+                .contains("127.0.0.1:" + nobody)
+                .contains("refused");
     }
 
     @Test
@@ -129,7 +135,7 @@ class StartErrorTest {
 
     @Test
     void aDataDirectoryThatIsAFile() throws IOException {
-        Path file = Target.freshHome("file").resolveSibling("a-file");
+        Path file = TestServers.freshHome("file").resolveSibling("a-file");
         Files.createDirectories(file.getParent());
         Files.writeString(file, "not a directory");
         assertThat(refusal(DATA_DIRECTORY, Map.of("rowlock.data-dir", file.toString())))
@@ -164,8 +170,7 @@ class StartErrorTest {
 
     /** Starts a node that must refuse, and gives the one sentence it wrote to standard error. */
     private static String refusal(int exitCode, Map<String, String> settings) {
-        try (RowlockProcess node =
-                RowlockProcess.in(Target.freshHome("refused"), JVM_OPTIONS, new HashMap<>(settings))) {
+        try (RowlockProcess node = TestServers.node("refused", new HashMap<>(settings))) {
             node.launch();
             int actual = node.awaitExit(LIMIT);
             assertThat(actual).as(node.output()).isEqualTo(exitCode);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ class StaticMemberTest {
     }
 
     private static void awaitHalves(GroupMember a, GroupMember b) {
-        Clients.until("half at each", () -> {
+        Wait.until("half at each", () -> {
             a.assertNotFailed();
             b.assertNotFailed();
             return a.held().size() == PARTITIONS / 2 && b.held().size() == PARTITIONS / 2;
@@ -63,7 +64,7 @@ class StaticMemberTest {
     @ValueSource(booleans = {true, false})
     void aRestartGivesBackThePartitionsAndNobodyElseNotices(boolean restartTheLeader) {
         try (GroupMember leader = join("leader", 60_000)) {
-            Clients.until("the leader is there", () -> leader.held().size() == PARTITIONS);
+            Wait.until("the leader is there", () -> leader.held().size() == PARTITIONS);
             try (GroupMember follower = join("follower", 60_000)) {
                 awaitHalves(leader, follower);
                 GroupMember restarted = restartTheLeader ? leader : follower;
@@ -79,15 +80,14 @@ class StaticMemberTest {
                         restarted.abandon();
                     }
                     GroupMember again = join(restartTheLeader ? "leader" : "follower", 60_000);
-                    Clients.until(
-                            "it has its partitions again", () -> again.held().equals(before));
+                    Wait.until("it has its partitions again", () -> again.held().equals(before));
                     assertThat(again.generation()).isEqualTo(generation);
                     assertThat(again.memberId()).isNotEqualTo(restarted.memberId());
                     restarted = again;
                 }
                 Clients.fill(server, Clients.partitions(topic, PARTITIONS), 3);
                 try (Admin admin = Clients.admin(server)) {
-                    Clients.until(
+                    Wait.until(
                             "both commit", () -> Clients.committed(admin, group).equals(allAt(3)));
                 }
                 assertThat(other.rebalances()).isEqualTo(rebalances);
@@ -108,14 +108,14 @@ class StaticMemberTest {
     @Test
     void theOlderOfTwoWithTheSameIdentityIsFenced() {
         GroupMember older = join("twin", 60_000);
-        Clients.until("the older is there", () -> older.held().size() == PARTITIONS);
+        Wait.until("the older is there", () -> older.held().size() == PARTITIONS);
         try (GroupMember younger = join("twin", 60_000)) {
-            Clients.until("the younger took over", () -> younger.held().size() == PARTITIONS);
-            Clients.until("the older is told", () -> older.failure() != null);
+            Wait.until("the younger took over", () -> younger.held().size() == PARTITIONS);
+            Wait.until("the older is told", () -> older.failure() != null);
             assertThat(older.failure()).isInstanceOf(FencedInstanceIdException.class);
             Clients.fill(server, Clients.partitions(topic, PARTITIONS), 3);
             try (Admin admin = Clients.admin(server)) {
-                Clients.until(
+                Wait.until(
                         "the younger works",
                         () -> Clients.committed(admin, group).equals(allAt(3)));
             }
@@ -138,12 +138,12 @@ class StaticMemberTest {
                 3_000);
         try (Consumer<byte[], byte[]> older = Clients.consumer(server, config)) {
             older.subscribe(List.of(topic));
-            Clients.until("the older is there", () -> {
+            Wait.until("the older is there", () -> {
                 older.poll(Duration.ofMillis(20));
                 return older.assignment().size() == PARTITIONS;
             });
             try (GroupMember younger = join("twin", 60_000)) {
-                Clients.until("the younger took over", () -> younger.held().size() == PARTITIONS);
+                Wait.until("the younger took over", () -> younger.held().size() == PARTITIONS);
                 assertThatThrownBy(
                                 () -> older.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(1))))
                         .isInstanceOf(FencedInstanceIdException.class);
@@ -157,7 +157,7 @@ class StaticMemberTest {
                 GroupMember goes = join("goes", 1_000)) {
             awaitHalves(stays, goes);
             goes.close();
-            Clients.until("the other has all", () -> stays.held().size() == PARTITIONS);
+            Wait.until("the other has all", () -> stays.held().size() == PARTITIONS);
         }
     }
 
@@ -167,7 +167,7 @@ class StaticMemberTest {
                 GroupMember goes = join("goes", 60_000)) {
             awaitHalves(stays, goes);
             goes.leave();
-            Clients.until("the other has all", () -> stays.held().size() == PARTITIONS);
+            Wait.until("the other has all", () -> stays.held().size() == PARTITIONS);
         }
     }
 
@@ -179,7 +179,7 @@ class StaticMemberTest {
             awaitHalves(stays, goes);
             goes.abandon();
             remove(admin, "goes");
-            Clients.until("the other has all", () -> stays.held().size() == PARTITIONS);
+            Wait.until("the other has all", () -> stays.held().size() == PARTITIONS);
             assertThatThrownBy(() -> remove(admin, "nobody")).hasMessageContaining("UnknownMember");
 
             stays.abandon();

@@ -2,7 +2,9 @@ package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.systemtest.streams.StreamsApp;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ final class StreamsInstance extends ClientApplication {
 
     /** @param name of this instance, which is its static member's too where {@code config} asks for one */
     StreamsInstance(ServerProcess server, String application, String name, Map<String, String> config) {
-        this(server, application, name, Target.freshHome(application + "-" + name), config);
+        this(server, application, name, TestServers.freshHome(application + "-" + name), config);
     }
 
     private StreamsInstance(
@@ -35,7 +37,7 @@ final class StreamsInstance extends ClientApplication {
 
     /** Returns when this start's state is there and its tasks are at work. */
     void awaitRunning() {
-        Clients.until("tasks of " + this, StreamsProgress.PAUSE, () -> active() > 0);
+        Wait.await("tasks of " + this).pollInterval(StreamsProgress.PAUSE).until(() -> active() > 0);
     }
 
     /** Tasks that this instance works on; 0 while it does not know. */

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.streams.StreamsTopics;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,16 +32,20 @@ final class StreamsProgress {
 
     /** Returns when all that is in the input topics, and all that the application sent itself, has been processed and committed. */
     void awaitAll() {
-        Clients.until("all input of " + application + " is processed", StreamsProgress.PAUSE, () -> {
-            Map<TopicPartition, Long> ends = ends();
-            return ends.equals(committed(ends.keySet())) && ends.equals(ends());
-        });
+        Wait.await("all input of " + application + " is processed")
+                .pollInterval(StreamsProgress.PAUSE)
+                .until(() -> {
+                    Map<TopicPartition, Long> ends = ends();
+                    return ends.equals(committed(ends.keySet())) && ends.equals(ends());
+                });
     }
 
     /** Returns when more lines have been processed and committed than before. */
     void awaitMore() {
         long before = lines();
-        Clients.until("some input is processed", StreamsProgress.PAUSE, () -> lines() > before);
+        Wait.await("some input is processed")
+                .pollInterval(StreamsProgress.PAUSE)
+                .until(() -> lines() > before);
     }
 
     private long lines() {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.streams.StreamsTopics;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +41,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Proves(
         client = "Kafka Streams",
-        version = "4.3.1",
+        version = "4.4.0",
         what =
                 "word count, windows, suppression, sessions, joins of tables and streams, at least once; applications and broker killed and restarted, standby replicas, application reset")
+@BothTiers
 class StreamsTest {
+    private static final boolean WITH_FAULTS = Tier.choose(false, true);
     private static final int KILLS = Integer.getInteger("rowlock.systemtest.streams-kills", 1);
     private static final String APPLICATION = "regatta";
     private static final List<String> STORES = List.of(
@@ -97,10 +102,12 @@ class StreamsTest {
             try {
                 createTopics(admin);
                 isRightFromTheStart(first, progress);
-                isRightWithAStateThatWasRestored(first, progress);
-                nothingIsMissingAfterKillsAmidWork(first, progress);
-                anotherTakesOver(second, third, progress);
-                isRightAfterAReset(admin, third, progress);
+                if (WITH_FAULTS) {
+                    isRightWithAStateThatWasRestored(first, progress);
+                    nothingIsMissingAfterKillsAmidWork(first, progress);
+                    anotherTakesOver(second, third, progress);
+                    isRightAfterAReset(admin, third, progress);
+                }
             } catch (AssertionError | RuntimeException e) {
                 e.addSuppressed(new IllegalStateException(first + "\n" + second + "\n" + third));
                 throw e;
@@ -136,10 +143,9 @@ class StreamsTest {
                 .isPositive();
         assertExactlyRight();
         assertInternalTopics(progress);
-        Clients.until(
-                "what was read of a repartition topic is deleted",
-                StreamsProgress.PAUSE,
-                () ->
+        Wait.await("what was read of a repartition topic is deleted")
+                .pollInterval(StreamsProgress.PAUSE)
+                .until(() ->
                         progress
                                 .offsets(Set.of(APPLICATION + "-words-repartition"), OffsetSpec.earliest())
                                 .values()
@@ -165,8 +171,9 @@ class StreamsTest {
     }
 
     private void isRightWithAStateThatWasRestored(StreamsInstance instance, StreamsProgress progress) {
-        Clients.until(
-                "the changelog of the counts is compacted", StreamsProgress.PAUSE, () -> changelogSize(progress) < 1);
+        Wait.await("the changelog of the counts is compacted")
+                .pollInterval(StreamsProgress.PAUSE)
+                .until(() -> changelogSize(progress) < 1);
         instance.kill();
         instance.deleteState();
         input.send(server, 20, false);
@@ -221,15 +228,16 @@ class StreamsTest {
         one.start();
         one.awaitRunning();
         other.start();
-        Clients.until(
-                "both have tasks, and keep state for each other",
-                StreamsProgress.PAUSE,
-                () -> one.active() > 0 && other.active() > 0 && one.standby() > 0 && other.standby() > 0);
+        Wait.await("both have tasks, and keep state for each other")
+                .pollInterval(StreamsProgress.PAUSE)
+                .until(() -> one.active() > 0 && other.active() > 0 && one.standby() > 0 && other.standby() > 0);
         try (StreamsFlow flow = StreamsFlow.of(input, server)) {
             progress.awaitMore();
             one.kill();
             // Whoever is alone keeps no state for others.
-            Clients.until("it has all tasks", StreamsProgress.PAUSE, () -> other.active() > 0 && other.standby() == 0);
+            Wait.await("it has all tasks")
+                    .pollInterval(StreamsProgress.PAUSE)
+                    .until(() -> other.active() > 0 && other.standby() == 0);
             progress.awaitMore();
         }
         progress.awaitAll();

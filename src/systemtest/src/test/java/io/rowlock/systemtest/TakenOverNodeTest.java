@@ -3,9 +3,12 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -19,11 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two nodes that were given one id: the second comes while the first stands still, and the first hears of it afterwards. */
+@LongTier
 class TakenOverNodeTest {
     private static final int NODE_ID_TAKEN = 5;
 
-    private static final Path home = Target.freshHome("taken-over");
-    private static final int debugPort = FreePorts.take(1).get(0);
+    private static final Path home = TestServers.freshHome("taken-over");
+    private static final int debugPort = FreePorts.take();
     private static final PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
     private static final RowlockProcess first = node("first", StandingThread.option(debugPort));
     private static final RowlockProcess second = node("second");
@@ -34,12 +38,18 @@ class TakenOverNodeTest {
     private static RowlockProcess node(String name, String... jvmOptions) {
         return RowlockProcess.in(
                 home.resolve(name),
-                List.of(jvmOptions),
+                TestServers.nodeOptions(jvmOptions),
                 Map.of(
-                        "rowlock.lease.ttl", "2s",
-                        "quarkus.datasource.jdbc.url", postgres.access().url(),
-                        "quarkus.datasource.username", postgres.access().user(),
-                        "quarkus.datasource.password", postgres.access().password()));
+                        "rowlock.lease.ttl",
+                        "2s",
+                        "quarkus.datasource.jdbc.url",
+                        postgres.access().url(),
+                        "quarkus.datasource.username",
+                        postgres.access().user(),
+                        "quarkus.datasource.password",
+                        postgres.access().password(),
+                        "rowlock.database.start-timeout",
+                        "2m"));
     }
 
     @BeforeAll
@@ -47,7 +57,7 @@ class TakenOverNodeTest {
         assumeTrue(Target.current() == Target.ROWLOCK);
         first.start();
         // It serves and is alive before its main thread, which is to stand still, has come to the end of the start.
-        Clients.until("the start is over", () -> first.standardOutput().contains("serves Kafka clients"));
+        Wait.until("the start is over", () -> first.standardOutput().contains("serves Kafka clients"));
     }
 
     @AfterAll
@@ -66,7 +76,7 @@ class TakenOverNodeTest {
             assertThat(standing).isNotNull();
             first.pause();
             try {
-                Clients.until("the lease has run out", TakenOverNodeTest::hasLapsed);
+                Wait.until("the lease has run out", TakenOverNodeTest::hasLapsed);
                 second.start();
             } finally {
                 first.resume();

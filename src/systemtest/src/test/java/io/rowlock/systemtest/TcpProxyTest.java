@@ -3,9 +3,10 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.systemtest.process.FreePorts;
 import io.rowlock.systemtest.process.Link;
 import io.rowlock.systemtest.process.TcpProxy;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -20,7 +21,7 @@ class TcpProxyTest {
     /** Long enough for what arrives to have arrived; a proxy that lets too much through is found most of the time. */
     private static final int SILENCE_MS = 200;
 
-    private final int target = FreePorts.take(1).get(0);
+    private final int target = FreePorts.take();
     private final Link link = new Link();
 
     private ServerSocket listen() throws IOException {
@@ -40,7 +41,7 @@ class TcpProxyTest {
     /** A connection whose other end has been accepted, behind those that only asked whether somebody listens. */
     private record Connection(Socket near, Socket far) implements AutoCloseable {
         static Connection through(TcpProxy proxy, ServerSocket server) throws IOException {
-            Clients.until("somebody listens", () -> !isRefused(proxy));
+            Wait.until("somebody listens", () -> !isRefused(proxy));
             Socket near = new Socket(LOOPBACK, proxy.port());
             near.getOutputStream().write(1);
             while (true) {

@@ -2,6 +2,8 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Where a topic allows it, a partition goes on without its last in-sync replica, and so does an idempotent producer. */
+@LongTier
 class UncleanElectionTest {
     private static final int RECORDS = 20;
     private static final String IN_SYNC = "SELECT cardinality(in_sync_replicas) FROM rowlock.topic_partition";
@@ -28,7 +31,7 @@ class UncleanElectionTest {
     }
 
     private static void await(String what, Admin admin, String topic, int leader, int inSync) {
-        Clients.until(what, Duration.ofMillis(100), () -> {
+        Wait.await(what).pollInterval(Duration.ofMillis(100)).until(() -> {
             TopicPartitionInfo now = Clients.get(admin.describeTopics(List.of(topic))
                             .topicNameValues()
                             .get(topic))
@@ -49,7 +52,7 @@ class UncleanElectionTest {
                 Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of())) {
             send(producer, only);
             // Who stood still for a while was taken out, and would lack them.
-            Clients.until("both have them", () -> cluster.query(IN_SYNC).equals(List.of(2)));
+            Wait.until("both have them", () -> cluster.query(IN_SYNC).equals(List.of(2)));
             cluster.node(2).kill();
             cluster.awaitDeposed(2);
             send(producer, only);

@@ -2,12 +2,14 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.LongTier;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes that have nothing to replicate notice each other's end all the same. */
+@LongTier
 class WatchedNodesTest {
     private static final String CAUSE =
             "SELECT cause FROM rowlock.deposition WHERE node_id = 3 ORDER BY version DESC LIMIT 1";

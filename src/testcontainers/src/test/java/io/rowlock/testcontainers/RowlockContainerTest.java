@@ -6,8 +6,9 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.rowlock.deployment.NodeImage;
-import io.rowlock.systemtest.process.ProjectLayout;
 import io.rowlock.testkit.docker.DockerEngine;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.LongTier;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
 
 /** As another project's tests use it: with Kafka's own clients, on this machine and in a container beside it. */
 @Timeout(900)
+@LongTier
 class RowlockContainerTest {
 
     private static @Nullable DockerEngine engine;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ class SimDiskTest {
         assertThat(text(copy)).isEqualTo("abc");
     }
 
-    @Property(tries = 200)
+    @Property(seed = "1", tries = 200)
     void keepsWhatWasSynced(@ForAll long seed) throws IOException {
         SimDisk disk = withFile(seed, "abc");
         syncAll(disk);
@@ -308,10 +309,10 @@ class SimDiskTest {
                 throw new UncheckedIOException(e);
             }
         });
-        while (hold.waiting() == 0) {
+        Wait.until("the sync is held", () -> {
             assertThat(sync).isNotDone();
-            Thread.onSpinWait();
-        }
+            return hold.waiting() > 0;
+        });
         assertThat(text(disk)).as("others go on").isEqualTo("abc");
         hold.close();
         sync.get();

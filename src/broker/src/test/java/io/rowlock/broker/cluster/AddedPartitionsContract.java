@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.AddPartitionsResult.Added;
 import io.rowlock.broker.cluster.AddPartitionsResult.CountDiffers;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -25,14 +26,14 @@ public abstract class AddedPartitionsContract extends ConfigChangesContract {
         List<PartitionInfo> before = current(topic.id()).partitions();
         long version = image().version();
         NewPartitions added = new NewPartitions(topic.id(), 2, List.of(List.of(2, 1), List.of(1)));
-        assertThat(get(store().addPartitions(List.of(added)))).containsExactly(new Added(version + 1));
+        assertThat(Wait.result(store().addPartitions(List.of(added)))).containsExactly(new Added(version + 1));
         assertThat(current(topic.id()).partitions())
                 .containsExactly(
                         before.get(0),
                         before.get(1),
                         new PartitionInfo(2, 2, 0, 0, List.of(2, 1), List.of(2, 1)),
                         new PartitionInfo(3, 1, 0, 0, List.of(1), List.of(1)));
-        MetadataDelta delta = get(store().changesSince(version));
+        MetadataDelta delta = Wait.result(store().changesSince(version));
         assertThat(delta.complete()).isFalse();
         assertThat(delta.topics()).containsExactly(current(topic.id()));
     }
@@ -41,14 +42,15 @@ public abstract class AddedPartitionsContract extends ConfigChangesContract {
     void nothingIsAddedWhereTheNumberOfPartitionsChanged() {
         NewTopic topic = topic("t", List.of(List.of(1)));
         NewTopic other = topic("other", List.of(List.of(1)));
-        get(store().createTopics(List.of(topic, other)));
+        Wait.result(store().createTopics(List.of(topic, other)));
         NewPartitions added = new NewPartitions(topic.id(), 1, List.of(List.of(1)));
         NewPartitions toOther = new NewPartitions(other.id(), 1, List.of(List.of(1)));
         long version = image().version();
-        assertThat(get(store().addPartitions(List.of(added, added, toOther))))
+        assertThat(Wait.result(store().addPartitions(List.of(added, added, toOther))))
                 .containsExactly(new Added(version + 1), new CountDiffers(2, version + 1), new Added(version + 1));
-        assertThat(get(store().addPartitions(List.of(added)))).containsExactly(new CountDiffers(2, version + 1));
-        assertThat(get(store().addPartitions(List.of(new NewPartitions(topic.id(), 3, List.of(List.of(1)))))))
+        assertThat(Wait.result(store().addPartitions(List.of(added))))
+                .containsExactly(new CountDiffers(2, version + 1));
+        assertThat(Wait.result(store().addPartitions(List.of(new NewPartitions(topic.id(), 3, List.of(List.of(1)))))))
                 .containsExactly(new CountDiffers(2, version + 1));
         assertThat(image().version()).isEqualTo(version + 1);
         assertThat(current(topic.id()).partitions()).hasSize(2);
@@ -58,12 +60,12 @@ public abstract class AddedPartitionsContract extends ConfigChangesContract {
     void nothingIsAddedToATopicThatIsGone() {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
-        get(store().deleteTopics(List.of(topic.id())));
+        Wait.result(store().deleteTopics(List.of(topic.id())));
         created(topic("t", List.of(List.of(1))));
         long version = image().version();
-        assertThat(get(store().addPartitions(List.of(new NewPartitions(topic.id(), 1, List.of(List.of(1)))))))
+        assertThat(Wait.result(store().addPartitions(List.of(new NewPartitions(topic.id(), 1, List.of(List.of(1)))))))
                 .containsExactly(new AddPartitionsResult.Unknown());
-        assertThat(get(store().addPartitions(List.of()))).isEmpty();
+        assertThat(Wait.result(store().addPartitions(List.of()))).isEmpty();
         assertThat(image().version()).isEqualTo(version);
     }
 

@@ -1,10 +1,10 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static io.rowlock.broker.cluster.MetadataStoreContract.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +25,11 @@ class ClusterMetadataTest {
     private final ClusterMetadata metadata = new ClusterMetadata(store, time, time, POLL);
 
     private long register() {
-        return ((RegistrationResult.Registered) get(cluster.register(node(1, new UUID(1, 1))))).version();
+        return ((RegistrationResult.Registered) Wait.result(cluster.register(node(1, new UUID(1, 1))))).version();
     }
 
     private void create(String name) {
-        get(cluster.createTopics(List.of(topic(name, List.of(List.of(1))))));
+        Wait.result(cluster.createTopics(List.of(topic(name, List.of(List.of(1))))));
     }
 
     @Test

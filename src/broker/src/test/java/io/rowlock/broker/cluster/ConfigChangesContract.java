@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.AlterConfigsResult.UnknownTopic;
 import io.rowlock.broker.cluster.ConfigChange.Decision;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +43,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     private List<AlterConfigsResult> alter(ConfigChange... changes) {
-        return get(store().alterConfigs(List.of(changes)));
+        return Wait.result(store().alterConfigs(List.of(changes)));
     }
 
     private Map<String, String> configs(String topic) {
@@ -61,7 +62,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
         assertThat(alter(become(named("t"), Map.of("retention.ms", "1", "segment.ms", "20", "max.message.bytes", "4"))))
                 .containsExactly(new Altered(version + 1));
         assertThat(configs("t")).isEqualTo(Map.of("retention.ms", "1", "segment.ms", "20", "max.message.bytes", "4"));
-        MetadataDelta delta = get(store().changesSince(version));
+        MetadataDelta delta = Wait.result(store().changesSince(version));
         assertThat(delta.topics()).containsExactly(Objects.requireNonNull(image().topic("t")));
         assertThat(delta.brokerOverrides()).isNull();
         assertThat(delta.complete()).isFalse();
@@ -77,15 +78,15 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
         BrokerOverrides wanted = new BrokerOverrides(
                 Map.of("log.retention.ms", "5"), Map.of(7, Map.of("max.connections", "9", "log.retention.ms", "6")));
         assertThat(image().brokerOverrides()).isEqualTo(wanted);
-        assertThat(get(store().changesSince(version)).topics()).isEmpty();
-        MetadataDelta everything = get(store().changesSince(0));
+        assertThat(Wait.result(store().changesSince(version)).topics()).isEmpty();
+        MetadataDelta everything = Wait.result(store().changesSince(0));
         assertThat(everything.complete()).isTrue();
         assertThat(everything.brokerOverrides()).isEqualTo(wanted);
 
         long before = image().version();
         alter(become(new ConfigResource.Node(7), Map.of()));
         // A difference tells all of them, not only what changed.
-        MetadataDelta difference = get(store().changesSince(before));
+        MetadataDelta difference = Wait.result(store().changesSince(before));
         assertThat(difference.complete()).isFalse();
         assertThat(difference.brokerOverrides())
                 .isEqualTo(new BrokerOverrides(Map.of("log.retention.ms", "5"), Map.of()));
@@ -108,13 +109,13 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
                 .mapToObj(i -> new NewTopic(new UUID(4, i), "t" + i, false, List.of(List.of(1)), Map.of()))
                 .toList();
         created(gone);
-        get(store().createTopics(many));
+        Wait.result(store().createTopics(many));
         long version = image().version();
-        get(store().deleteTopics(List.of(gone.id())));
-        get(store().alterConfigs(many.stream()
+        Wait.result(store().deleteTopics(List.of(gone.id())));
+        Wait.result(store().alterConfigs(many.stream()
                 .map(topic -> become(named(topic.name()), Map.of("retention.ms", "5")))
                 .toList()));
-        MetadataDelta delta = get(store().changesSince(version));
+        MetadataDelta delta = Wait.result(store().changesSince(version));
         assertThat(delta.deletedTopics()).containsExactly(gone.id());
         assertThat(delta.topics())
                 .hasSize(1_001)
@@ -165,7 +166,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     void theSettingsOfADeletedTopicGoWithIt() {
         TopicInfo topic = created(topic("t", List.of(List.of(1))));
         alter(become(named("t"), Map.of("retention.ms", "1")));
-        get(store().deleteTopics(List.of(topic.id())));
+        Wait.result(store().deleteTopics(List.of(topic.id())));
         assertThat(alter(become(named("t"), Map.of("retention.ms", "2")))).containsExactly(new UnknownTopic());
         assertThat(created(topic("t", List.of(List.of(1)))).configs()).isEmpty();
     }

@@ -1,10 +1,10 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,7 +52,7 @@ class DepartureTest {
 
     private Membership join(int id) {
         Membership member = new Membership(cluster, time, time, node(id, new UUID(id, id)), new Silent());
-        get(member.join());
+        Wait.result(member.join());
         members.add(member);
         return member;
     }
@@ -83,7 +83,7 @@ class DepartureTest {
 
     private void create(int partitions, List<Integer> replicas) {
         List<List<Integer>> all = Collections.nCopies(partitions, replicas);
-        get(cluster.createTopics(List.of(new NewTopic(new UUID(7, 7), "orders", false, all, Map.of()))));
+        Wait.result(cluster.createTopics(List.of(new NewTopic(new UUID(7, 7), "orders", false, all, Map.of()))));
         time.advance(POLL);
     }
 
@@ -167,7 +167,7 @@ class DepartureTest {
             List<InSyncChange.Member> both = List.of(
                     new InSyncChange.Member(2, InSyncChange.Member.UNCHECKED),
                     new InSyncChange.Member(1, back.brokerEpoch()));
-            get(cluster.alterInSync(
+            Wait.result(cluster.alterInSync(
                     2,
                     members.get(1).brokerEpoch(),
                     partitions().stream()

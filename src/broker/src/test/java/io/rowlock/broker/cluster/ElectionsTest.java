@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ class ElectionsTest {
             SilentPeers silentPeers =
                     new SilentPeers(membership, line, metadata::image, () -> ANSWER_PAUSE, time, time);
             elections = new Elections(membership, line, metadata::image, silentPeers, time, time, random);
-            get(membership.join());
+            Wait.result(membership.join());
             metadata.start();
             elections.start();
         }
@@ -196,7 +196,7 @@ class ElectionsTest {
             members.put(id, new Member(id));
         }
         time.advance(TTL.multipliedBy(2));
-        get(cluster.createTopics(
+        Wait.result(cluster.createTopics(
                 List.of(new NewTopic(new UUID(7, 7), "orders", false, List.of(List.of(1, 2, 3)), Map.of()))));
         time.advance(Duration.ofSeconds(1));
         assertThat(partition(2).leader()).isEqualTo(1);
@@ -289,7 +289,7 @@ class ElectionsTest {
         Member two = member(2);
         two.elections.connected(1);
         Member one = member(1);
-        get(one.line.handOver(1, one.membership.brokerEpoch()));
+        Wait.result(one.line.handOver(1, one.membership.brokerEpoch()));
         time.advance(Duration.ofSeconds(1));
         assertThat(partition(2).leader()).isEqualTo(2);
         one.die();

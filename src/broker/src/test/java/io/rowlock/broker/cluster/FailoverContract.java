@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.MetadataStoreContract.TTL;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InSyncResult.Altered;
 import io.rowlock.broker.cluster.RegistrationResult.HeldByOther;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     private Set<Integer> depose(int by) {
-        return get(leadership().deposeLapsed(by, epoch(by)));
+        return Wait.result(leadership().deposeLapsed(by, epoch(by)));
     }
 
     /** Everybody's lease runs out but these nodes', which renew theirs all the time. */
@@ -77,7 +77,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         outlive(2);
         MetadataImage before = image();
         depose(2);
-        MetadataDelta delta = get(store().changesSince(before.version()));
+        MetadataDelta delta = Wait.result(store().changesSince(before.version()));
         assertThat(delta.complete()).isFalse();
         assertThat(delta.nodes()).extracting(NodeInfo::id).containsExactly(1);
         assertThat(delta.partitions().get(topic))
@@ -211,7 +211,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId shared = create(2, 1);
         outlive(1, 3);
         // Nobody else lives to take the place of node 1.
-        get(leadership().handOver(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
         assertIs(now(shared), 2, 0, 2, 1);
         assertThat(depose(3)).containsExactly(2);
         assertIs(now(shared), NONE, 1, 2, 1);
@@ -230,14 +230,14 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         long before = epoch(2);
         join(2);
         outlive(2);
-        assertThat(get(leadership().deposeLapsed(2, before))).isEmpty();
-        assertThat(get(leadership().deposeLapsed(9, 1))).isEmpty();
+        assertThat(Wait.result(leadership().deposeLapsed(2, before))).isEmpty();
+        assertThat(Wait.result(leadership().deposeLapsed(9, 1))).isEmpty();
         // Its own lease has run out, too.
         assertThat(depose(3)).isEmpty();
         assertIs(now(id), 1, 0, 1, 2);
         assertThat(depose(2)).containsExactly(1, 3);
         assertThat(depose(3)).isEmpty();
-        assertThat(get(leadership().handOver(3, epoch(3)))).isEqualTo(image().version());
+        assertThat(Wait.result(leadership().handOver(3, epoch(3)))).isEqualTo(image().version());
         assertThat(state(3)).isEqualTo(NodeState.FENCED);
     }
 
@@ -249,7 +249,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         outlive(2);
         depose(2);
         assertThat(alter(1, late)).isInstanceOf(InSyncResult.Refused.class);
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertThat(state(1)).isEqualTo(NodeState.FENCED);
         join(1);
         assertThat(state(1)).isEqualTo(NodeState.ACTIVE);
@@ -266,15 +266,15 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         // Its lease had time left.
         long before = epoch(1);
         register(registration(1, new UUID(9, 9), false));
-        assertThat(get(store().renewLease(1, before, TTL))).isEqualTo(LeaseRenewal.REPLACED);
-        assertThat(get(store().register(registration(1, new UUID(1, 1), false))))
+        assertThat(Wait.result(store().renewLease(1, before, TTL))).isEqualTo(LeaseRenewal.REPLACED);
+        assertThat(Wait.result(store().register(registration(1, new UUID(1, 1), false))))
                 .isInstanceOf(HeldByOther.class);
     }
 
     // Connections that were refused
 
     private boolean testify(int witness, int refusing) {
-        return get(leadership().testifyRefused(witness, epoch(witness), refusing, epoch(refusing)));
+        return Wait.result(leadership().testifyRefused(witness, epoch(witness), refusing, epoch(refusing)));
     }
 
     /** After {@code other} did, who says it again if that may count no longer. */
@@ -328,8 +328,9 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         assertThat(testify(1, 1)).isFalse();
         long before = epoch(3);
         join(3);
-        assertThat(get(leadership().testifyRefused(3, before, 1, epoch(1)))).isFalse();
-        assertThat(get(leadership().testifyRefused(8, 1, 1, epoch(1)))).isFalse();
+        assertThat(Wait.result(leadership().testifyRefused(3, before, 1, epoch(1))))
+                .isFalse();
+        assertThat(Wait.result(leadership().testifyRefused(8, 1, 1, epoch(1)))).isFalse();
         join(2);
         // What node 2 said it said under its former registration.
         assertThat(testify(3, 1)).isFalse();
@@ -355,18 +356,20 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         long before = epoch(1);
         testify(2, 1);
         join(1);
-        assertThat(get(leadership().testifyRefused(3, epoch(3), 1, before))).isFalse();
+        assertThat(Wait.result(leadership().testifyRefused(3, epoch(3), 1, before)))
+                .isFalse();
         assertThat(testify(3, 1)).isFalse();
-        assertThat(get(leadership().testifyRefused(3, epoch(3), 7, 1))).isFalse();
+        assertThat(Wait.result(leadership().testifyRefused(3, epoch(3), 7, 1))).isFalse();
         assertThat(testifyWith(3, 2, 1)).isTrue();
-        assertThat(get(leadership().testifyRefused(3, epoch(3), 1, before))).isFalse();
+        assertThat(Wait.result(leadership().testifyRefused(3, epoch(3), 1, before)))
+                .isFalse();
     }
 
     @Test
     void aStopByPlanIsNoDeposition() {
         join(1, 2, 3);
         testify(2, 1);
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertThat(testify(3, 1)).isFalse();
         assertThat(state(1)).isEqualTo(NodeState.STOPPED);
         outlive(2, 3);
@@ -384,7 +387,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         // Nobody deposed node 2: it may renew its lease at any time, and would not be asked again.
         assertIs(now(id), 2, 1, 2);
         outlive(1);
-        assertThat(get(leadership().deposeLapsed(1, epoch(1)))).containsExactly(2);
+        assertThat(Wait.result(leadership().deposeLapsed(1, epoch(1)))).containsExactly(2);
         assertIs(now(id), NONE, 2, 2);
         join(2);
         assertIs(now(id), 2, 3, 2);
@@ -431,7 +434,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId synced = create(1, 2);
         PartitionId syncedAlone = create(1);
         PartitionId syncedWithout = create(1);
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertIs(now(syncedWithout), NONE, 1, 1);
         join(1);
         alter(2, change(led, 2, 1));
@@ -447,7 +450,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         // Nobody leads but by an operator's will, and that is the one that was last in sync.
         join(1);
         assertIs(now(alone), NONE, 3);
-        assertThat(get(leadership().elect(ElectionType.UNCLEAN, Set.of(alone))))
+        assertThat(Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(alone))))
                 .containsEntry(alone, ElectionOutcome.ELECTED);
         assertIs(now(alone), 1, 4, 1);
     }
@@ -477,7 +480,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     private void report(int node, PartitionId id, ReplicaCondition condition) {
-        get(leadership().reportReplicas(node, epoch(node), Map.of(id, condition)));
+        Wait.result(leadership().reportReplicas(node, epoch(node), Map.of(id, condition)));
     }
 
     @Test
@@ -526,9 +529,10 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         join(3);
         assertIs(now(id), NONE, 1);
         assertIs(now(alone), NONE, 1);
-        assertThat(get(leadership().elect(ElectionType.PREFERRED, Set.of(id))).get(id))
+        assertThat(Wait.result(leadership().elect(ElectionType.PREFERRED, Set.of(id)))
+                        .get(id))
                 .isEqualTo(ElectionOutcome.PREFERRED_NOT_AVAILABLE);
-        assertThat(get(leadership().elect(ElectionType.UNCLEAN, Set.of(id, alone))))
+        assertThat(Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(id, alone))))
                 .containsEntry(id, ElectionOutcome.ELECTED)
                 .containsEntry(alone, ElectionOutcome.ELECTED);
         assertIs(now(id), 2, 2, 2);
@@ -540,20 +544,20 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         join(1, 2, 3);
         PartitionId kept = create(2, 3, 1);
         PartitionId lost = create(2, 3, 1);
-        get(leadership().handOver(2, epoch(2)));
+        Wait.result(leadership().handOver(2, epoch(2)));
         join(2);
         for (PartitionId id : List.of(kept, lost)) {
             alter(3, change(id, 3));
         }
         register(registration(3, new UUID(3, 3), true));
         assertIs(now(kept), NONE, 2);
-        get(leadership().elect(ElectionType.UNCLEAN, Set.of(kept)));
+        Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(kept)));
         assertIs(now(kept), 3, 3, 3);
         // With its directory goes the reason to prefer it: then it is the first of those that live.
         outlive(1, 2);
         register(registration(3, new UUID(9, 9), false));
         assertIs(now(lost), NONE, 2);
-        get(leadership().elect(ElectionType.UNCLEAN, Set.of(lost)));
+        Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(lost)));
         assertIs(now(lost), 2, 3, 2);
     }
 

@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.MetadataStoreContract.TTL;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class InMemoryLeadershipTest extends SilenceContract {
         elapse(betweenRenewals);
         renew(1);
         elapse(since);
-        return get(store.deposeLapsed(1, epoch(1)));
+        return Wait.result(store.deposeLapsed(1, epoch(1)));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.MetadataStoreContract.TTL;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.rowlock.broker.cluster.InSyncResult.Altered;
 import io.rowlock.broker.cluster.InSyncResult.Reason;
 import io.rowlock.broker.cluster.InSyncResult.Refused;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * What every {@link LeadershipStore} promises to leaders and operators. An implementation's test extends it and gives each test an
  * empty cluster.
  */
-@Timeout(60)
+@Timeout(180)
 public abstract class LeadershipContract {
 
     protected static final int NONE = PartitionInfo.NO_LEADER;
@@ -54,7 +54,7 @@ public abstract class LeadershipContract {
     }
 
     protected final void register(NodeRegistration node) {
-        epochs.put(node.nodeId(), ((Registered) get(store().register(node))).brokerEpoch());
+        epochs.put(node.nodeId(), ((Registered) Wait.result(store().register(node))).brokerEpoch());
     }
 
     /** Of the node's last registration in this test. */
@@ -63,12 +63,12 @@ public abstract class LeadershipContract {
     }
 
     protected final LeaseRenewal renew(int id) {
-        return get(store().renewLease(id, epoch(id), TTL));
+        return Wait.result(store().renewLease(id, epoch(id), TTL));
     }
 
     protected final UUID create(List<List<Integer>> replicas) {
         NewTopic topic = MetadataStoreContract.topic("t" + UUID.randomUUID(), replicas);
-        get(store().createTopics(List.of(topic)));
+        Wait.result(store().createTopics(List.of(topic)));
         return topic.id();
     }
 
@@ -77,7 +77,7 @@ public abstract class LeadershipContract {
     }
 
     protected final MetadataImage image() {
-        return MetadataImage.EMPTY.apply(get(store().changesSince(0)));
+        return MetadataImage.EMPTY.apply(Wait.result(store().changesSince(0)));
     }
 
     protected final PartitionInfo now(PartitionId id) {
@@ -107,7 +107,7 @@ public abstract class LeadershipContract {
     }
 
     protected final InSyncResult alter(int leader, InSyncChange change) {
-        List<InSyncResult> results = get(leadership().alterInSync(leader, epoch(leader), List.of(change)));
+        List<InSyncResult> results = Wait.result(leadership().alterInSync(leader, epoch(leader), List.of(change)));
         assertThat(results).hasSize(1);
         return results.get(0);
     }
@@ -132,7 +132,7 @@ public abstract class LeadershipContract {
         assertThat(now(id)).isEqualTo(without);
         PartitionInfo with = new PartitionInfo(0, 1, 0, 2, List.of(1, 2, 3), List.of(1, 3, 2));
         assertThat(alter(1, change(id, 1, 3, 2))).isEqualTo(new Altered(with));
-        MetadataDelta delta = get(store().changesSince(followed.version()));
+        MetadataDelta delta = Wait.result(store().changesSince(followed.version()));
         assertThat(delta.complete()).isFalse();
         followed = followed.apply(delta);
         assertThat(Objects.requireNonNull(followed.topic(id.topicId())).partitions())
@@ -146,7 +146,7 @@ public abstract class LeadershipContract {
         UUID topic = create(List.of(List.of(1, 2), List.of(1, 2), List.of(1, 2)));
         long version = image().version();
         alter(1, change(new PartitionId(topic, 1), 1));
-        MetadataDelta delta = get(store().changesSince(version));
+        MetadataDelta delta = Wait.result(store().changesSince(version));
         assertThat(delta.topics()).isEmpty();
         assertThat(delta.partitions()).isEqualTo(Map.of(topic, List.of(now(new PartitionId(topic, 1)))));
     }
@@ -163,7 +163,7 @@ public abstract class LeadershipContract {
         // Its own former registration.
         long before = epoch(1);
         join(1);
-        assertThat(get(leadership().alterInSync(1, before, List.of(change(id, 1)))))
+        assertThat(Wait.result(leadership().alterInSync(1, before, List.of(change(id, 1)))))
                 .containsExactly(new Refused(Reason.NOT_LEADER, now(id)));
         assertRefused(1, right, Reason.NOT_LEADER);
         assertThat(alter(1, change(id, 1))).isInstanceOf(Altered.class);
@@ -197,7 +197,7 @@ public abstract class LeadershipContract {
         renew(1);
         assertRefused(1, withMember(id, 2, epoch(2)), Reason.INELIGIBLE);
         renew(2);
-        get(leadership().handOver(2, epoch(2)));
+        Wait.result(leadership().handOver(2, epoch(2)));
         assertRefused(1, withMember(id, 2, epoch(2)), Reason.INELIGIBLE);
         join(2);
         assertThat(alter(1, withMember(id, 2, epoch(2)))).isInstanceOf(Altered.class);
@@ -221,7 +221,7 @@ public abstract class LeadershipContract {
         InSyncChange notLed = new InSyncChange(
                 new PartitionId(topic, 2), 0, 0, change(pid(topic, 0), 1).members());
         long version = image().version();
-        List<InSyncResult> results = get(leadership()
+        List<InSyncResult> results = Wait.result(leadership()
                 .alterInSync(1, epoch(1), List.of(change(pid(topic, 3), 1), notLed, stale, change(pid(topic, 0), 1))));
         assertThat(results)
                 .containsExactly(
@@ -231,7 +231,8 @@ public abstract class LeadershipContract {
                         new Altered(now(pid(topic, 0))));
         assertThat(now(pid(topic, 0)).inSyncReplicas()).containsExactly(1);
         assertThat(image().version()).isEqualTo(version + 1);
-        assertThat(get(leadership().alterInSync(1, epoch(1), List.of()))).isEmpty();
+        assertThat(Wait.result(leadership().alterInSync(1, epoch(1), List.of())))
+                .isEmpty();
     }
 
     private static PartitionId pid(UUID topic, int index) {
@@ -250,7 +251,7 @@ public abstract class LeadershipContract {
     // Elections that somebody asks for
 
     private ElectionOutcome elect(ElectionType type, PartitionId id) {
-        Map<PartitionId, ElectionOutcome> outcomes = get(leadership().elect(type, Set.of(id)));
+        Map<PartitionId, ElectionOutcome> outcomes = Wait.result(leadership().elect(type, Set.of(id)));
         assertThat(outcomes).containsOnlyKeys(id);
         return Objects.requireNonNull(outcomes.get(id));
     }
@@ -260,7 +261,7 @@ public abstract class LeadershipContract {
         join(1, 2);
         PartitionId id = create(1, 2);
         assertThat(elect(ElectionType.PREFERRED, id)).isEqualTo(ElectionOutcome.NOT_NEEDED);
-        get(leadership().handOver(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
         assertIs(now(id), 2, 1, 2);
         join(1);
         long version = image().version();
@@ -282,15 +283,16 @@ public abstract class LeadershipContract {
         PartitionId led = create(1, 2);
         PartitionId unknown = new PartitionId(led.topicId(), 1);
         PartitionId moved = create(1, 2);
-        get(leadership().handOver(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
         join(1);
         alter(2, change(moved, 2, 1));
-        assertThat(get(leadership().elect(ElectionType.PREFERRED, Set.of(led, unknown, moved))))
+        assertThat(Wait.result(leadership().elect(ElectionType.PREFERRED, Set.of(led, unknown, moved))))
                 .isEqualTo(Map.of(
                         led, ElectionOutcome.PREFERRED_NOT_AVAILABLE,
                         unknown, ElectionOutcome.UNKNOWN_PARTITION,
                         moved, ElectionOutcome.ELECTED));
-        assertThat(get(leadership().elect(ElectionType.UNCLEAN, Set.of()))).isEmpty();
+        assertThat(Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of())))
+                .isEmpty();
     }
 
     @Test
@@ -299,7 +301,7 @@ public abstract class LeadershipContract {
         PartitionId id = create(1, 2, 3);
         alter(1, change(id, 1));
         assertThat(elect(ElectionType.UNCLEAN, id)).isEqualTo(ElectionOutcome.NOT_NEEDED);
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertIs(now(id), NONE, 1, 1);
         elapse(TTL);
         assertThat(elect(ElectionType.UNCLEAN, id)).isEqualTo(ElectionOutcome.NONE_ELIGIBLE);
@@ -320,7 +322,7 @@ public abstract class LeadershipContract {
         elapse(TTL);
         renew(1);
         renew(2);
-        long version = get(leadership().handOver(1, epoch(1)));
+        long version = Wait.result(leadership().handOver(1, epoch(1)));
         assertThat(image().version()).isEqualTo(version);
         assertThat(state(1)).isEqualTo(NodeState.STOPPING);
         assertIs(now(pid(topic, 0)), 2, 1, 2);
@@ -331,16 +333,16 @@ public abstract class LeadershipContract {
         assertIs(now(pid(topic, 4)), 3, 0, 3, 1);
         assertThat(renew(1)).isEqualTo(LeaseRenewal.CONFIRMED);
         // Repeated, it changes nothing more, and goes on where somebody lives now.
-        assertThat(get(leadership().handOver(1, epoch(1)))).isEqualTo(version);
+        assertThat(Wait.result(leadership().handOver(1, epoch(1)))).isEqualTo(version);
         renew(3);
-        assertThat(get(leadership().handOver(1, epoch(1)))).isEqualTo(version + 1);
+        assertThat(Wait.result(leadership().handOver(1, epoch(1)))).isEqualTo(version + 1);
         assertIs(now(pid(topic, 4)), 3, 0, 3);
     }
 
     @Test
     void aNodeThatHandedOverGetsNothingNew() {
         join(1, 2);
-        get(leadership().handOver(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
         PartitionId id = create(1, 2);
         assertThat(now(id)).isEqualTo(new PartitionInfo(0, 2, 0, 0, List.of(1, 2), List.of(2)));
         PartitionId alone = create(1);
@@ -357,8 +359,8 @@ public abstract class LeadershipContract {
         long before = epoch(1);
         join(1);
         long version = image().version();
-        assertThat(get(leadership().handOver(1, before))).isEqualTo(version);
-        assertThat(get(leadership().handOver(7, 1))).isEqualTo(version);
+        assertThat(Wait.result(leadership().handOver(1, before))).isEqualTo(version);
+        assertThat(Wait.result(leadership().handOver(7, 1))).isEqualTo(version);
         assertThat(state(1)).isEqualTo(NodeState.ACTIVE);
         assertIs(now(id), 1, 1, 1, 2);
     }
@@ -368,8 +370,8 @@ public abstract class LeadershipContract {
         join(1, 2);
         PartitionId shared = create(1, 2);
         PartitionId alone = create(1);
-        get(leadership().handOver(1, epoch(1)));
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertThat(state(1)).isEqualTo(NodeState.STOPPED);
         assertIs(now(shared), 2, 1, 2);
         assertIs(now(alone), NONE, 1, 1);

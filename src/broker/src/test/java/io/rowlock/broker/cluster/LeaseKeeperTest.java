@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class LeaseKeeperTest {
 
     private LeaseKeeper newKeeper() {
         RegistrationResult.Registered registered =
-                (RegistrationResult.Registered) get(cluster.register(node(1, DIRECTORY)));
+                (RegistrationResult.Registered) Wait.result(cluster.register(node(1, DIRECTORY)));
         return new LeaseKeeper(
                 store, time, time, 1, registered.brokerEpoch(), TTL, time.monotonicNanos(), new Recorder());
     }
@@ -147,7 +147,7 @@ class LeaseKeeperTest {
 
     @Test
     void isDeposedByTheNextRegistrationOnceAndForAll() {
-        get(cluster.register(node(1, DIRECTORY)));
+        Wait.result(cluster.register(node(1, DIRECTORY)));
         time.advance(TTL.multipliedBy(3));
         assertThat(heard).containsExactly("deposed: REPLACED");
         assertThat(keeper.isHeld()).isFalse();
@@ -159,7 +159,7 @@ class LeaseKeeperTest {
     void isDeposedAlsoAfterAnOutage() {
         store.cut();
         time.advance(TTL.multipliedBy(2));
-        get(cluster.register(node(1, new UUID(2, 2))));
+        Wait.result(cluster.register(node(1, new UUID(2, 2))));
         store.heal();
         time.advance(TTL);
         assertThat(heard).containsExactly("lapsed", "deposed: REPLACED");

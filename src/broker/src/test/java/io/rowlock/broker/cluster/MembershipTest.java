@@ -1,12 +1,12 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.ports.Disk;
 import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -63,7 +63,7 @@ class MembershipTest {
             CompletionStage<RegistrationResult> answer = super.register(node);
             if (holdsAnswers) {
                 CompletableFuture<RegistrationResult> held = new CompletableFuture<>();
-                heldAnswers.add(() -> held.complete(get(answer)));
+                heldAnswers.add(() -> held.complete(Wait.result(answer)));
                 return held;
             }
             return losesAnswers ? lost : answer;
@@ -99,12 +99,12 @@ class MembershipTest {
 
     @BeforeEach
     void join() {
-        get(member.join());
+        Wait.result(member.join());
     }
 
     /** As an election deposes it: its registration is over. */
     private void depose() {
-        get(cluster.releaseLease(1, member.brokerEpoch()));
+        Wait.result(cluster.releaseLease(1, member.brokerEpoch()));
     }
 
     private void nextRenewal() {
@@ -198,7 +198,7 @@ class MembershipTest {
     @Test
     void isReplacedByAnotherDirectoryThatTookTheIdMeanwhile() {
         depose();
-        get(cluster.register(node(1, new UUID(2, 2))));
+        Wait.result(cluster.register(node(1, new UUID(2, 2))));
         int before = line.registrations;
         nextRenewal();
         time.advance(TTL.multipliedBy(5));
@@ -211,7 +211,7 @@ class MembershipTest {
     @Test
     void isReplacedByAnotherProcessOnACopyOfItsDirectory() {
         Membership copy = new Membership(line, time, time, node(1, DIRECTORY), new Recorder());
-        get(copy.join());
+        Wait.result(copy.join());
         int before = line.registrations;
         time.advance(TTL.multipliedBy(5));
 
@@ -225,7 +225,7 @@ class MembershipTest {
         depose();
         line.cut = true;
         nextRenewal();
-        get(cluster.register(node(1, new UUID(2, 2))));
+        Wait.result(cluster.register(node(1, new UUID(2, 2))));
         line.cut = false;
         nextRenewal();
         assertThat(heard.get(heard.size() - 1)).isEqualTo("replaced");
@@ -253,9 +253,10 @@ class MembershipTest {
     void givesBackTheLeaseOfItsLatestRegistration() {
         depose();
         nextRenewal();
-        get(member.leave());
+        Wait.result(member.leave());
 
-        assertThat(get(cluster.renewLease(1, member.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.FENCED);
+        assertThat(Wait.result(cluster.renewLease(1, member.brokerEpoch(), TTL)))
+                .isEqualTo(LeaseRenewal.FENCED);
     }
 
     @Test
@@ -275,8 +276,8 @@ class MembershipTest {
         assertThat(heard).doesNotContain("replaced");
         assertThat(slow.isHeld()).isTrue();
         assertThat(line.registrations).isEqualTo(before + 1);
-        assertThat(get(second)).isEqualTo(get(first));
-        assertThat(slow.brokerEpoch()).isEqualTo(((RegistrationResult.Registered) get(first)).brokerEpoch());
+        assertThat(Wait.result(second)).isEqualTo(Wait.result(first));
+        assertThat(slow.brokerEpoch()).isEqualTo(((RegistrationResult.Registered) Wait.result(first)).brokerEpoch());
     }
 
     @Test
@@ -284,9 +285,9 @@ class MembershipTest {
         Set<UUID> topics = Set.of(new UUID(5, 5));
         NodeRegistration node = new NodeRegistration(2, DIRECTORY, null, Map.of(), TTL, false, topics);
         Membership lacking = new Membership(line, time, time, node, new Recorder());
-        get(lacking.join());
+        Wait.result(lacking.join());
         assertThat(line.lacking).isEqualTo(topics);
-        get(cluster.releaseLease(2, lacking.brokerEpoch()));
+        Wait.result(cluster.releaseLease(2, lacking.brokerEpoch()));
         nextRenewal();
         assertThat(lacking.isHeld()).isTrue();
         assertThat(line.lacking).isEmpty();
@@ -301,18 +302,18 @@ class MembershipTest {
     @Test
     void aDirectoryThatIsAnOlderCopyOfItselfMayLackWhatCameSince() throws IOException {
         SimDisk disk = new SimDisk(1);
-        get(process(disk).join());
+        Wait.result(process(disk).join());
         SimDisk copy = disk.copy(2);
-        get(process(disk).join());
+        Wait.result(process(disk).join());
         assertThat(line.lacksAny).isFalse();
         Membership older = process(copy);
-        get(older.join());
+        Wait.result(older.join());
         assertThat(line.lacksAny).isTrue();
-        get(cluster.releaseLease(2, older.brokerEpoch()));
+        Wait.result(cluster.releaseLease(2, older.brokerEpoch()));
         nextRenewal();
         assertThat(older.isHeld()).isTrue();
         assertThat(line.lacksAny).isFalse();
-        get(process(copy).join());
+        Wait.result(process(copy).join());
         assertThat(line.lacksAny).isFalse();
     }
 
@@ -320,9 +321,9 @@ class MembershipTest {
     @Test
     void anOlderCopyIsOneUntilItsRegistrationIsAnswered() throws IOException {
         SimDisk disk = new SimDisk(1);
-        get(process(disk).join());
+        Wait.result(process(disk).join());
         SimDisk copy = disk.copy(2);
-        get(process(disk).join());
+        Wait.result(process(disk).join());
         line.cut = true;
         assertThat(process(copy).join().toCompletableFuture()).isCompletedExceptionally();
         line.cut = false;
@@ -331,20 +332,20 @@ class MembershipTest {
         assertThat(older.join().toCompletableFuture()).isCompletedExceptionally();
         assertThat(line.lacksAny).isTrue();
         line.losesAnswers = false;
-        get(older.join());
+        Wait.result(older.join());
         assertThat(line.lacksAny).isTrue();
-        get(process(copy).join());
+        Wait.result(process(copy).join());
         assertThat(line.lacksAny).isFalse();
     }
 
     @Test
     void whoDiedWhileItRegisteredHasEverything() throws IOException {
         SimDisk disk = new SimDisk(1);
-        get(process(disk).join());
+        Wait.result(process(disk).join());
         line.losesAnswers = true;
         assertThat(process(disk).join().toCompletableFuture()).isCompletedExceptionally();
         line.losesAnswers = false;
-        get(process(disk).join());
+        Wait.result(process(disk).join());
         assertThat(line.lacksAny).isFalse();
     }
 
@@ -364,9 +365,9 @@ class MembershipTest {
                     }
                 });
         Membership starting = process(slow);
-        get(starting.join());
+        Wait.result(starting.join());
         assertThat(starting.isHeld()).isTrue();
-        assertThat(get(cluster.deposeLapsed(1, member.brokerEpoch()))).isEmpty();
+        assertThat(Wait.result(cluster.deposeLapsed(1, member.brokerEpoch()))).isEmpty();
     }
 
     @Test
@@ -375,7 +376,7 @@ class MembershipTest {
         line.cut = true;
         assertThat(again.join().toCompletableFuture()).isCompletedExceptionally();
         line.cut = false;
-        get(again.join());
+        Wait.result(again.join());
 
         assertThat(again.isHeld()).isTrue();
     }

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.CreateTopicResult.Created;
 import io.rowlock.broker.cluster.CreateTopicResult.NameTaken;
 import io.rowlock.broker.cluster.RegistrationResult.HeldByOther;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,20 +52,12 @@ public abstract class MetadataStoreContract {
     /** What was last reported of a partition, or null. */
     protected abstract @Nullable PartitionProgress progress(UUID topicId, int partition);
 
-    protected static <T> T get(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().get(100, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
-    }
-
     protected static NodeRegistration node(int id, UUID directory) {
         return new NodeRegistration(id, directory, "rack-" + id, ENDPOINTS, TTL);
     }
 
     protected final Registered registered(NodeRegistration node) {
-        RegistrationResult result = get(store().register(node));
+        RegistrationResult result = Wait.result(store().register(node));
         assertThat(result).isInstanceOf(Registered.class);
         return (Registered) result;
     }
@@ -74,12 +67,14 @@ public abstract class MetadataStoreContract {
     }
 
     protected final TopicInfo created(NewTopic topic) {
-        assertThat(get(store().createTopics(List.of(topic)))).singleElement().isInstanceOf(Created.class);
+        assertThat(Wait.result(store().createTopics(List.of(topic))))
+                .singleElement()
+                .isInstanceOf(Created.class);
         return current(topic.id());
     }
 
     protected final MetadataImage image() {
-        return MetadataImage.EMPTY.apply(get(store().changesSince(0)));
+        return MetadataImage.EMPTY.apply(Wait.result(store().changesSince(0)));
     }
 
     private TopicInfo current(UUID id) {
@@ -123,19 +118,20 @@ public abstract class MetadataStoreContract {
         assertThat(second.brokerEpoch()).isGreaterThan(first.brokerEpoch());
         assertThat(second.version()).isGreaterThan(first.version());
         assertThat(second.clusterId()).isEqualTo(first.clusterId());
-        assertThat(get(store().renewLease(1, first.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.REPLACED);
-        assertThat(get(store().renewLease(1, second.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+        assertThat(Wait.result(store().renewLease(1, first.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.REPLACED);
+        assertThat(Wait.result(store().renewLease(1, second.brokerEpoch(), TTL)))
+                .isEqualTo(LeaseRenewal.CONFIRMED);
     }
 
     @Test
     void anotherDirectoryIsRefusedWhileTheLeaseRuns() {
         Registered first = registered(node(1, DIRECTORY));
         long version = image().version();
-        RegistrationResult refused = get(store().register(node(1, OTHER_DIRECTORY)));
+        RegistrationResult refused = Wait.result(store().register(node(1, OTHER_DIRECTORY)));
         assertThat(refused).isInstanceOf(HeldByOther.class);
         assertThat(((HeldByOther) refused).remaining()).isPositive().isLessThanOrEqualTo(TTL);
         assertThat(image().version()).isEqualTo(version);
-        assertThat(get(store().renewLease(1, first.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+        assertThat(Wait.result(store().renewLease(1, first.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
     }
 
     @Test
@@ -144,15 +140,15 @@ public abstract class MetadataStoreContract {
         elapse(TTL);
         Registered second = registered(node(1, OTHER_DIRECTORY));
         assertThat(second.brokerEpoch()).isGreaterThan(first.brokerEpoch());
-        assertThat(get(store().renewLease(1, first.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.REPLACED);
+        assertThat(Wait.result(store().renewLease(1, first.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.REPLACED);
         // Now the first directory is the other one.
-        assertThat(get(store().register(node(1, DIRECTORY)))).isInstanceOf(HeldByOther.class);
+        assertThat(Wait.result(store().register(node(1, DIRECTORY)))).isInstanceOf(HeldByOther.class);
     }
 
     @Test
     void anotherDirectoryTakesOverAtOnceAfterAPlannedStop() {
         Registered first = registered(node(1, DIRECTORY));
-        get(store().releaseLease(1, first.brokerEpoch()));
+        Wait.result(store().releaseLease(1, first.brokerEpoch()));
         registered(node(1, OTHER_DIRECTORY));
     }
 
@@ -231,38 +227,38 @@ public abstract class MetadataStoreContract {
     void aLapsedLeaseIsRenewedUnlessDeposed() {
         Registered node = registered(node(1, DIRECTORY));
         elapse(TTL.multipliedBy(10));
-        assertThat(get(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
-        assertThat(get(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(HeldByOther.class);
+        assertThat(Wait.result(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+        assertThat(Wait.result(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(HeldByOther.class);
     }
 
     @Test
     void aRenewalLastsItsTtlFromNow() {
         Registered node = registered(node(1, DIRECTORY));
         elapse(TTL.minusMinutes(2));
-        assertThat(get(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
+        assertThat(Wait.result(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
         elapse(TTL.minusMinutes(2));
-        assertThat(get(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(HeldByOther.class);
+        assertThat(Wait.result(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(HeldByOther.class);
         elapse(Duration.ofMinutes(2));
-        assertThat(get(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(Registered.class);
+        assertThat(Wait.result(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(Registered.class);
     }
 
     @Test
     void nobodyRenewsTheLeaseOfAnUnknownNode() {
-        assertThat(get(store().renewLease(5, 1, TTL))).isEqualTo(LeaseRenewal.FENCED);
+        assertThat(Wait.result(store().renewLease(5, 1, TTL))).isEqualTo(LeaseRenewal.FENCED);
     }
 
     @Test
     void renewalIsNoMetadataChange() {
         Registered node = registered(node(1, DIRECTORY));
-        get(store().renewLease(1, node.brokerEpoch(), TTL));
+        Wait.result(store().renewLease(1, node.brokerEpoch(), TTL));
         assertThat(image().version()).isEqualTo(node.version());
     }
 
     @Test
     void aPlannedStopIsSeenAndUndoneByTheNextRegistration() {
         Registered node = registered(node(1, DIRECTORY));
-        get(store().releaseLease(1, node.brokerEpoch()));
-        get(store().releaseLease(1, node.brokerEpoch()));
+        Wait.result(store().releaseLease(1, node.brokerEpoch()));
+        Wait.result(store().releaseLease(1, node.brokerEpoch()));
         assertThat(image().version()).isEqualTo(node.version() + 1);
         assertThat(image().nodes()).singleElement().extracting(NodeInfo::state).isEqualTo(NodeState.STOPPED);
         registered(node(1, DIRECTORY));
@@ -272,19 +268,19 @@ public abstract class MetadataStoreContract {
     @Test
     void aLeaseThatWasGivenBackIsNotRenewed() {
         Registered node = registered(node(1, DIRECTORY));
-        get(store().releaseLease(1, node.brokerEpoch()));
-        assertThat(get(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.FENCED);
+        Wait.result(store().releaseLease(1, node.brokerEpoch()));
+        assertThat(Wait.result(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.FENCED);
         registered(node(1, OTHER_DIRECTORY));
-        assertThat(get(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.REPLACED);
+        assertThat(Wait.result(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.REPLACED);
     }
 
     @Test
     void aDeposedNodeCannotReleaseTheLeaseOfItsSuccessor() {
         Registered first = registered(node(1, DIRECTORY));
         registered(node(1, DIRECTORY));
-        get(store().releaseLease(1, first.brokerEpoch()));
+        Wait.result(store().releaseLease(1, first.brokerEpoch()));
         assertThat(image().nodes()).singleElement().extracting(NodeInfo::state).isEqualTo(NodeState.ACTIVE);
-        assertThat(get(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(HeldByOther.class);
+        assertThat(Wait.result(store().register(node(1, OTHER_DIRECTORY)))).isInstanceOf(HeldByOther.class);
     }
 
     // Topics
@@ -313,7 +309,7 @@ public abstract class MetadataStoreContract {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
         long version = image().version();
-        assertThat(get(store().createTopics(List.of(topic)))).containsExactly(new Created(topic.id(), version));
+        assertThat(Wait.result(store().createTopics(List.of(topic)))).containsExactly(new Created(topic.id(), version));
         assertThat(image().version()).isEqualTo(version);
         assertThat(image().topics()).hasSize(1);
     }
@@ -322,7 +318,7 @@ public abstract class MetadataStoreContract {
     void aTakenNameIsRefusedAndHindersNobodyElse() {
         created(topic("taken", List.of(List.of(1))));
         NewTopic free = topic("free", List.of(List.of(1)));
-        List<CreateTopicResult> results = get(store().createTopics(
+        List<CreateTopicResult> results = Wait.result(store().createTopics(
                         List.of(topic("taken", List.of(List.of(1))), free, topic("free", List.of(List.of(1))))));
         assertThat(results)
                 .containsExactly(
@@ -332,7 +328,7 @@ public abstract class MetadataStoreContract {
     @Test
     void namesThatDifferOnlyInDotAndUnderscoreCollide() {
         created(topic("a.b_c", List.of(List.of(1))));
-        assertThat(get(store().createTopics(List.of(topic("a_b.c", List.of(List.of(1)))))))
+        assertThat(Wait.result(store().createTopics(List.of(topic("a_b.c", List.of(List.of(1)))))))
                 .containsExactly(new NameTaken("a.b_c"));
     }
 
@@ -340,8 +336,8 @@ public abstract class MetadataStoreContract {
     void nothingCreatedIsNoChange() {
         created(topic("t", List.of(List.of(1))));
         long version = image().version();
-        get(store().createTopics(List.of(topic("t", List.of(List.of(1))))));
-        get(store().createTopics(List.of()));
+        Wait.result(store().createTopics(List.of(topic("t", List.of(List.of(1))))));
+        Wait.result(store().createTopics(List.of()));
         assertThat(image().version()).isEqualTo(version);
     }
 
@@ -367,11 +363,12 @@ public abstract class MetadataStoreContract {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
         UUID unknown = UUID.randomUUID();
-        List<DeleteTopicResult> results = get(store().deleteTopics(List.of(unknown, topic.id())));
+        List<DeleteTopicResult> results = Wait.result(store().deleteTopics(List.of(unknown, topic.id())));
         assertThat(results)
                 .containsExactly(new DeleteTopicResult.Unknown(), new DeleteTopicResult.Deleted(image().version()));
         assertThat(image().topics()).isEmpty();
-        assertThat(get(store().deleteTopics(List.of(topic.id())))).containsExactly(new DeleteTopicResult.Unknown());
+        assertThat(Wait.result(store().deleteTopics(List.of(topic.id()))))
+                .containsExactly(new DeleteTopicResult.Unknown());
         NewTopic again = topic("t", List.of(List.of(1)));
         assertThat(created(again).configs()).isEmpty();
     }
@@ -384,21 +381,21 @@ public abstract class MetadataStoreContract {
         NewTopic kept = topic("kept", List.of(List.of(1)));
         NewTopic gone = topic("gone", List.of(List.of(1)));
         NewTopic brief = topic("brief", List.of(List.of(1)));
-        get(store().createTopics(List.of(kept, gone)));
+        Wait.result(store().createTopics(List.of(kept, gone)));
         long version = image().version();
 
         NewTopic added = topic("added", List.of(List.of(1)));
-        get(store().createTopics(List.of(added, brief)));
-        get(store().deleteTopics(List.of(gone.id(), brief.id())));
+        Wait.result(store().createTopics(List.of(added, brief)));
+        Wait.result(store().deleteTopics(List.of(gone.id(), brief.id())));
 
-        MetadataDelta delta = get(store().changesSince(version));
+        MetadataDelta delta = Wait.result(store().changesSince(version));
         assertThat(delta.complete()).isFalse();
         assertThat(delta.version()).isEqualTo(image().version());
         assertThat(delta.clusterId()).isEqualTo(node.clusterId());
         assertThat(delta.nodes()).isEmpty();
         assertThat(delta.topics()).containsExactly(current(added.id()));
         assertThat(delta.deletedTopics()).containsExactlyInAnyOrder(gone.id(), brief.id());
-        assertThat(get(store().changesSince(delta.version())).isEmpty()).isTrue();
+        assertThat(Wait.result(store().changesSince(delta.version())).isEmpty()).isTrue();
     }
 
     /** As a creation is that is repeated, because its outcome was not known, after another node had the topic deleted. */
@@ -408,16 +405,16 @@ public abstract class MetadataStoreContract {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
         MetadataImage before = image();
-        get(store().deleteTopics(List.of(topic.id())));
+        Wait.result(store().deleteTopics(List.of(topic.id())));
         created(topic);
 
-        MetadataDelta delta = get(store().changesSince(before.version()));
+        MetadataDelta delta = Wait.result(store().changesSince(before.version()));
         assertThat(delta.complete()).isFalse();
         assertThat(delta.deletedTopics()).containsExactly(topic.id());
         MetadataImage again = before.apply(delta);
         assertSame(again, image());
         registered(node(1, DIRECTORY));
-        assertSame(again.apply(get(store().changesSince(again.version()))), image());
+        assertSame(again.apply(Wait.result(store().changesSince(again.version()))), image());
     }
 
     @Test
@@ -425,10 +422,10 @@ public abstract class MetadataStoreContract {
         registered(node(1, DIRECTORY));
         registered(node(2, OTHER_DIRECTORY));
         NewTopic led = topic("led", List.of(List.of(1, 2)));
-        get(store().createTopics(List.of(led, topic("not-led", List.of(List.of(2, 1))))));
+        Wait.result(store().createTopics(List.of(led, topic("not-led", List.of(List.of(2, 1))))));
         MetadataImage before = image();
         registered(node(1, DIRECTORY));
-        MetadataDelta delta = get(store().changesSince(before.version()));
+        MetadataDelta delta = Wait.result(store().changesSince(before.version()));
         assertThat(delta.nodes()).extracting(NodeInfo::id).containsExactly(1);
         assertThat(delta.wholeTopics(before).topics()).containsExactly(current(led.id()));
     }
@@ -442,9 +439,9 @@ public abstract class MetadataStoreContract {
             NewTopic topic = topic("t" + round, List.of(List.of(id), List.of((id + 1) % 3)));
             created(topic);
             if (round % 4 == 3) {
-                get(store().deleteTopics(List.of(topic.id())));
+                Wait.result(store().deleteTopics(List.of(topic.id())));
             }
-            followed = followed.apply(get(store().changesSince(followed.version())));
+            followed = followed.apply(Wait.result(store().changesSince(followed.version())));
         }
         assertSame(followed, image());
     }
@@ -457,16 +454,17 @@ public abstract class MetadataStoreContract {
         for (int i = 0; i < 1_100; i++) {
             registered(node(1, DIRECTORY));
         }
-        MetadataDelta delta = get(store().changesSince(version));
+        MetadataDelta delta = Wait.result(store().changesSince(version));
         assertThat(delta.complete()).isTrue();
         assertSame(MetadataImage.EMPTY.apply(delta), image());
-        assertThat(get(store().changesSince(delta.version() - 500)).complete()).isFalse();
+        assertThat(Wait.result(store().changesSince(delta.version() - 500)).complete())
+                .isFalse();
     }
 
     @Test
     void whoeverIsAheadOfTheStoreGetsEverything() {
         registered(node(1, DIRECTORY));
-        MetadataDelta delta = get(store().changesSince(1_000));
+        MetadataDelta delta = Wait.result(store().changesSince(1_000));
         assertThat(delta.complete()).isTrue();
         assertThat(delta.version()).isLessThan(1_000);
     }
@@ -479,13 +477,13 @@ public abstract class MetadataStoreContract {
             boolean last;
             do {
                 last = writersLeft.get() == 0;
-                image = image.apply(get(store().changesSince(image.version())));
+                image = image.apply(Wait.result(store().changesSince(image.version())));
             } while (!last);
             return image;
         });
         race(4, (store, i) -> {
             for (int n = 0; n < 25; n++) {
-                get(store.createTopics(List.of(topic("w" + i + "-" + n, List.of(List.of(1))))));
+                Wait.result(store.createTopics(List.of(topic("w" + i + "-" + n, List.of(List.of(1))))));
             }
             writersLeft.decrementAndGet();
             return CompletableFuture.completedFuture(i);
@@ -514,7 +512,7 @@ public abstract class MetadataStoreContract {
             assertThat(sorted.get(i) - sorted.get(i - 1)).isGreaterThanOrEqualTo(1_000);
         }
         assertThat(sorted.get(0)).isNotNegative();
-        assertThat(get(store().allocateProducerIds(1))).isGreaterThanOrEqualTo(sorted.get(7) + 1_000);
+        assertThat(Wait.result(store().allocateProducerIds(1))).isGreaterThanOrEqualTo(sorted.get(7) + 1_000);
     }
 
     // Progress
@@ -526,11 +524,11 @@ public abstract class MetadataStoreContract {
         long version = image().version();
         PartitionProgress first = new PartitionProgress(topic.id(), 0, 3, 0, 10);
         PartitionProgress other = new PartitionProgress(topic.id(), 1, 3, 5, Long.MAX_VALUE);
-        get(store().reportProgress(List.of(first, other)));
+        Wait.result(store().reportProgress(List.of(first, other)));
         assertThat(progress(topic.id(), 0)).isEqualTo(first);
         assertThat(progress(topic.id(), 1)).isEqualTo(other);
         PartitionProgress next = new PartitionProgress(topic.id(), 0, 3, 2, 10);
-        get(secondStore().reportProgress(List.of(next)));
+        Wait.result(secondStore().reportProgress(List.of(next)));
         assertThat(progress(topic.id(), 0)).isEqualTo(next);
         assertThat(progress(topic.id(), 1)).isEqualTo(other);
         assertThat(image().version()).isEqualTo(version);
@@ -541,17 +539,17 @@ public abstract class MetadataStoreContract {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
         PartitionProgress newest = new PartitionProgress(topic.id(), 0, 4, 3, 8);
-        get(store().reportProgress(List.of(newest)));
+        Wait.result(store().reportProgress(List.of(newest)));
         for (PartitionProgress older : List.of(
                 new PartitionProgress(topic.id(), 0, 3, 9, 9),
                 new PartitionProgress(topic.id(), 0, 4, 3, 7),
                 new PartitionProgress(topic.id(), 0, 4, 2, 8))) {
-            get(store().reportProgress(List.of(older)));
+            Wait.result(store().reportProgress(List.of(older)));
             assertThat(progress(topic.id(), 0)).isEqualTo(newest);
         }
         // A new leader may know less: what counts is what it says.
         PartitionProgress next = new PartitionProgress(topic.id(), 0, 5, 0, 7);
-        get(store().reportProgress(List.of(next)));
+        Wait.result(store().reportProgress(List.of(next)));
         assertThat(progress(topic.id(), 0)).isEqualTo(next);
     }
 
@@ -559,17 +557,17 @@ public abstract class MetadataStoreContract {
     void reportsOfWhatDoesNotExistAreLeftOut() {
         NewTopic topic = topic("t", List.of(List.of(1)));
         NewTopic gone = topic("gone", List.of(List.of(1)));
-        get(store().createTopics(List.of(topic, gone)));
+        Wait.result(store().createTopics(List.of(topic, gone)));
         PartitionProgress known = new PartitionProgress(topic.id(), 0, 0, 0, 1);
-        get(store().reportProgress(List.of(new PartitionProgress(gone.id(), 0, 0, 0, 1))));
-        get(store().deleteTopics(List.of(gone.id())));
+        Wait.result(store().reportProgress(List.of(new PartitionProgress(gone.id(), 0, 0, 0, 1))));
+        Wait.result(store().deleteTopics(List.of(gone.id())));
         assertThat(progress(gone.id(), 0)).isNull();
-        get(store().reportProgress(List.of(
+        Wait.result(store().reportProgress(List.of(
                 new PartitionProgress(gone.id(), 0, 0, 0, 1), new PartitionProgress(topic.id(), 1, 0, 0, 1), known)));
         assertThat(progress(gone.id(), 0)).isNull();
         assertThat(progress(topic.id(), 1)).isNull();
         assertThat(progress(topic.id(), 0)).isEqualTo(known);
-        get(store().reportProgress(List.of()));
+        Wait.result(store().reportProgress(List.of()));
     }
 
     private static void assertSame(MetadataImage actual, MetadataImage expected) {
@@ -594,7 +592,7 @@ public abstract class MetadataStoreContract {
                             () -> {
                                 MetadataStore mine = i % 2 == 0 ? store() : secondStore();
                                 awaitBarrier(start);
-                                return get(contender.call(mine, i));
+                                return Wait.result(contender.call(mine, i));
                             },
                             threads))
                     .toList();

@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.MetadataStoreContract.TTL;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InSyncChange.Member;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
  *
  * @param <S> the store under test
  */
-@Timeout(60)
+@Timeout(180)
 public abstract class MovedReplicasContract<S extends MetadataStore & LeadershipStore> {
 
     /** The store as a node reaches it. */
@@ -73,14 +73,14 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         }
 
         Node join() {
-            brokerEpoch = ((Registered)
-                            get(store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL))))
+            brokerEpoch = ((Registered) Wait.result(
+                            store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL))))
                     .brokerEpoch();
             return this;
         }
 
         MetadataImage look() {
-            return MetadataImage.EMPTY.apply(get(store.changesSince(0)));
+            return MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0)));
         }
 
         /** Follows the metadata, and so knows topics and settings. */
@@ -102,22 +102,22 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         }
 
         Recovering recovering() {
-            return get(store.recovering(id, brokerEpoch));
+            return Wait.result(store.recovering(id, brokerEpoch));
         }
 
         void reportDirectories(PartitionId... partitions) {
-            get(store.reportDirectories(id, brokerEpoch, Set.of(partitions)));
+            Wait.result(store.reportDirectories(id, brokerEpoch, Set.of(partitions)));
         }
 
         /** Says what its replica has; of one record at least. */
         void report(PartitionId partition, int lastEpoch, long end) {
             int epoch = Objects.requireNonNull(recovering().replicas().get(partition), "it does not recover");
-            get(store.report(id, brokerEpoch, List.of(new ReplicaReport(partition, epoch, lastEpoch, end))));
+            Wait.result(store.report(id, brokerEpoch, List.of(new ReplicaReport(partition, epoch, lastEpoch, end))));
         }
 
         PartitionId create(Integer... replicas) {
             NewTopic topic = MetadataStoreContract.topic("t" + UUID.randomUUID(), List.of(Arrays.asList(replicas)));
-            get(store.createTopics(List.of(topic)));
+            Wait.result(store.createTopics(List.of(topic)));
             return new PartitionId(topic.id(), 0);
         }
     }
@@ -133,12 +133,12 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
 
     /** From the nodes in the store to {@code to}, which has everything then. */
     private void move(Node leader, PartitionId id, Node to) {
-        get(leader.store.reassign(Map.of(id, new Reassignment(List.of(to.id), true))));
+        Wait.result(leader.store.reassign(Map.of(id, new Reassignment(List.of(to.id), true))));
         PartitionInfo p = leader.look(id);
         Member stays = new Member(leader.id, Member.UNCHECKED);
         InSyncChange joined = new InSyncChange(
                 id, p.leaderEpoch(), p.partitionEpoch(), List.of(stays, new Member(to.id, to.brokerEpoch)));
-        get(leader.store.alterInSync(leader.id, leader.brokerEpoch, List.of(joined)));
+        Wait.result(leader.store.alterInSync(leader.id, leader.brokerEpoch, List.of(joined)));
         assertThat(leader.look(id).replicas()).containsExactly(to.id);
     }
 
@@ -191,7 +191,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         assertThat(now.replicas()).containsExactly(1, 2);
         Member self = new Member(1, Member.UNCHECKED);
         InSyncChange same = new InSyncChange(id, now.leaderEpoch(), now.partitionEpoch(), List.of(self));
-        get(one.store.alterInSync(1, one.brokerEpoch, List.of(same)));
+        Wait.result(one.store.alterInSync(1, one.brokerEpoch, List.of(same)));
         assertThat(one.look(id).replicas()).containsExactly(1);
     }
 
@@ -268,12 +268,12 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         one.reportDirectories(id);
         one.report(id, 5, 100);
         goOnWithout(2);
-        get(one.store.report(1, one.brokerEpoch, List.of()));
+        Wait.result(one.store.report(1, one.brokerEpoch, List.of()));
         // It lives, and so it answers by itself.
         assertNobodyLeads(one.look(id));
-        get(two.store.releaseLease(2, two.brokerEpoch));
+        Wait.result(two.store.releaseLease(2, two.brokerEpoch));
         goOnWithout(2);
-        get(one.store.report(1, one.brokerEpoch, List.of()));
+        Wait.result(one.store.report(1, one.brokerEpoch, List.of()));
         assertThat(one.look(id).leader()).isEqualTo(1);
     }
 

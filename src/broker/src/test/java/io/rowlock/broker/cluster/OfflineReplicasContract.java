@@ -1,7 +1,6 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.MetadataStoreContract.TTL;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static io.rowlock.broker.cluster.ReplicaCondition.FAILED;
 import static io.rowlock.broker.cluster.ReplicaCondition.SERVED;
 import static io.rowlock.broker.cluster.ReplicaCondition.WITHOUT_ROOM;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.InSyncResult.Altered;
 import io.rowlock.broker.cluster.InSyncResult.Reason;
 import io.rowlock.broker.cluster.InSyncResult.Refused;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,11 +20,12 @@ import org.junit.jupiter.api.Test;
 public abstract class OfflineReplicasContract extends LeadershipContract {
 
     private boolean report(int node, PartitionId id, ReplicaCondition condition) {
-        return get(leadership().reportReplicas(node, epoch(node), Map.of(id, condition)));
+        return Wait.result(leadership().reportReplicas(node, epoch(node), Map.of(id, condition)));
     }
 
     private ElectionOutcome elect(ElectionType type, PartitionId id) {
-        return Objects.requireNonNull(get(leadership().elect(type, Set.of(id))).get(id));
+        return Objects.requireNonNull(
+                Wait.result(leadership().elect(type, Set.of(id))).get(id));
     }
 
     @Test
@@ -84,7 +85,7 @@ public abstract class OfflineReplicasContract extends LeadershipContract {
         elapse(TTL);
         renew(2);
         // Nobody lives to take its place, so that it stays in sync.
-        get(leadership().handOver(2, epoch(2)));
+        Wait.result(leadership().handOver(2, epoch(2)));
         report(1, id, WITHOUT_ROOM);
         assertIs(now(id), NONE, 1, 1, 2);
         join(1);
@@ -113,13 +114,14 @@ public abstract class OfflineReplicasContract extends LeadershipContract {
         long before = epoch(1);
         join(1);
         PartitionInfo now = now(id);
-        assertThat(get(leadership().reportReplicas(1, before, Map.of(id, FAILED))))
+        assertThat(Wait.result(leadership().reportReplicas(1, before, Map.of(id, FAILED))))
                 .isFalse();
-        assertThat(get(leadership().reportReplicas(7, 1, Map.of(id, FAILED)))).isFalse();
+        assertThat(Wait.result(leadership().reportReplicas(7, 1, Map.of(id, FAILED))))
+                .isFalse();
         assertThat(now(id)).isEqualTo(now);
         join(3);
         PartitionId unknown = new PartitionId(new UUID(9, 9), 0);
-        assertThat(get(leadership().reportReplicas(3, epoch(3), Map.of(id, FAILED, unknown, FAILED))))
+        assertThat(Wait.result(leadership().reportReplicas(3, epoch(3), Map.of(id, FAILED, unknown, FAILED))))
                 .isTrue();
         assertThat(now(id)).isEqualTo(now);
     }

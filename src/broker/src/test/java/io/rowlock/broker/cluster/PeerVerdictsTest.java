@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,15 +38,15 @@ class PeerVerdictsTest {
     private final Membership member =
             new Membership(line, time, time, node(1, new UUID(1, 1)), new DepartureTest.Silent());
     private final PeerVerdicts verdicts =
-            new PeerVerdicts(member, () -> MetadataImage.EMPTY.apply(get(cluster.changesSince(0))), time);
+            new PeerVerdicts(member, () -> MetadataImage.EMPTY.apply(Wait.result(cluster.changesSince(0))), time);
 
     @BeforeEach
     void join() {
-        get(member.join());
+        Wait.result(member.join());
     }
 
     private void deposeWithoutAWayBack() {
-        get(cluster.releaseLease(1, member.brokerEpoch()));
+        Wait.result(cluster.releaseLease(1, member.brokerEpoch()));
         line.cut = true;
         time.advance(TTL.dividedBy(4));
     }
@@ -54,7 +54,7 @@ class PeerVerdictsTest {
     /** It has given up what it had, and others serve that. */
     @Test
     void whoHeardThatItWasDeposedIsCutOffUntilItIsAMemberAgain() {
-        get(cluster.register(node(2, new UUID(2, 2))));
+        Wait.result(cluster.register(node(2, new UUID(2, 2))));
         deposeWithoutAWayBack();
         assertThat(verdicts.isCutOff()).isTrue();
         time.advance(TTL.multipliedBy(10));

@@ -1,8 +1,8 @@
 package io.rowlock.broker.cluster;
 
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +19,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     private ReassignmentOutcome reassign(PartitionId id, Reassignment wanted) {
-        ReassignmentResult result = get(leadership().reassign(Map.of(id, wanted)));
+        ReassignmentResult result = Wait.result(leadership().reassign(Map.of(id, wanted)));
         assertThat(result.version()).isEqualTo(image().version());
         return Objects.requireNonNull(result.outcomes().get(id));
     }
@@ -118,7 +118,7 @@ public abstract class ReassignmentContract extends FailoverContract {
         PartitionId id = create(1);
         reassign(id, List.of(2, 3));
         alter(1, change(id, 1, 2));
-        get(leadership().handOver(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
         assertIs(now(id), 2, 1, 2);
         assertThat(reassign(id, (List<Integer>) null)).isEqualTo(ReassignmentOutcome.NO_WAY_BACK);
         assertMoves(id, List.of(2, 3, 1), List.of(2, 3), List.of(1), 2);
@@ -131,8 +131,8 @@ public abstract class ReassignmentContract extends FailoverContract {
     void waitsForALeaderBeforeReplicasGo() {
         join(1, 2);
         PartitionId id = create(1, 2);
-        get(store().releaseLease(2, epoch(2)));
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(2, epoch(2)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertIs(now(id), NONE, 1, 1);
         reassign(id, List.of(1));
         assertMoves(id, List.of(1, 2), List.of(), List.of(2), 1);
@@ -146,16 +146,16 @@ public abstract class ReassignmentContract extends FailoverContract {
     void electsFormerReplicasBeforeNewOnesWhereNobodyIsInSync() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
-        get(store().releaseLease(2, epoch(2)));
+        Wait.result(store().releaseLease(2, epoch(2)));
         reassign(id, List.of(3));
         join(2);
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         elapse(MetadataStoreContract.TTL.plusSeconds(1));
         join(2, 3);
         register(registration(1, new UUID(9, 9), false));
-        get(store().releaseLease(1, epoch(1)));
+        Wait.result(store().releaseLease(1, epoch(1)));
         assertIs(now(id), NONE, now(id).leaderEpoch());
-        get(leadership().elect(ElectionType.UNCLEAN, Set.of(id)));
+        Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(id)));
         assertThat(now(id).leader()).isEqualTo(2);
         assertMoves(id, List.of(3, 1, 2), List.of(3), List.of(1, 2), 2);
     }
@@ -182,9 +182,9 @@ public abstract class ReassignmentContract extends FailoverContract {
         join(1, 2);
         PartitionId id = create(1);
         reassign(id, List.of(2));
-        get(store().addPartitions(List.of(new NewPartitions(id.topicId(), 1, List.of(List.of(2))))));
+        Wait.result(store().addPartitions(List.of(new NewPartitions(id.topicId(), 1, List.of(List.of(2))))));
         assertMoves(id, List.of(2, 1), List.of(2), List.of(1), 1);
-        get(store().deleteTopics(List.of(id.topicId())));
+        Wait.result(store().deleteTopics(List.of(id.topicId())));
         assertThat(image().topics()).isEmpty();
     }
 }

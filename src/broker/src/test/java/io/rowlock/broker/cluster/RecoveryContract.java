@@ -1,8 +1,8 @@
 package io.rowlock.broker.cluster;
 
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         two.join();
         one.join();
         MetadataImage lost = two.look();
-        long producerId = get(one.store.allocateProducerIds(1000));
+        long producerId = Wait.result(one.store.allocateProducerIds(1000));
         restore.run();
         MetadataImage now = two.look();
         assertNobodyLeads(two.look(id));
@@ -38,7 +38,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         long lostEpoch = one.brokerEpoch;
         one.join();
         assertThat(one.brokerEpoch).isGreaterThan(lostEpoch);
-        assertThat(get(one.store.allocateProducerIds(1))).isGreaterThanOrEqualTo(producerId + 1000);
+        assertThat(Wait.result(one.store.allocateProducerIds(1))).isGreaterThanOrEqualTo(producerId + 1000);
         assertNobodyLeads(one.look(id));
     }
 
@@ -49,11 +49,11 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         one.create(1);
         one.look();
         Runnable restore = backUp();
-        long first = get(one.store.allocateProducerIds(1000));
+        long first = Wait.result(one.store.allocateProducerIds(1000));
         one.look();
         restore.run();
         one.look();
-        assertThat(get(one.store.allocateProducerIds(1))).isGreaterThanOrEqualTo(first + 1000);
+        assertThat(Wait.result(one.store.allocateProducerIds(1))).isGreaterThanOrEqualTo(first + 1000);
     }
 
     @Test
@@ -66,7 +66,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         long latest = one.look().version();
         restore.run();
         for (long version : List.of(old, latest)) {
-            MetadataDelta delta = get(one.store.changesSince(version));
+            MetadataDelta delta = Wait.result(one.store.changesSince(version));
             assertThat(delta.complete()).isTrue();
             assertThat(delta.topics()).noneMatch(topic -> topic.id().equals(lost.topicId()));
         }
@@ -126,8 +126,8 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         String name = Objects.requireNonNull(one.look().topic(id.topicId())).name();
         set(one, new ConfigResource.Topic(name), Map.of("retention.ms", "7"));
         set(one, new ConfigResource.AllNodes(), Map.of("log.retention.ms", "8"));
-        get(one.store.addPartitions(List.of(new NewPartitions(id.topicId(), 1, List.of(List.of(2, 1))))));
-        get(one.store.deleteTopics(List.of(unknown.topicId())));
+        Wait.result(one.store.addPartitions(List.of(new NewPartitions(id.topicId(), 1, List.of(List.of(2, 1))))));
+        Wait.result(one.store.deleteTopics(List.of(unknown.topicId())));
         one.follow();
         restore.run();
         MetadataImage now = one.look();
@@ -138,13 +138,14 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         assertThat(now.brokerOverrides().allNodes()).isEqualTo(Map.of("log.retention.ms", "8"));
         TopicInfo back = Objects.requireNonNull(now.topic(lost.topicId()));
         assertThat(back.partitions()).singleElement().satisfies(RecoveryContract::assertNobodyLeads);
-        assertThat(get(one.store.recovering(2, 0)).replicas()).containsKeys(lost, new PartitionId(id.topicId(), 1));
+        assertThat(Wait.result(one.store.recovering(2, 0)).replicas())
+                .containsKeys(lost, new PartitionId(id.topicId(), 1));
         // Nobody can say whether it is new or was deleted.
         assertThat(now.topic(unknown.topicId())).isNotNull();
     }
 
     private void set(Node node, ConfigResource resource, Map<String, String> values) {
-        get(node.store.alterConfigs(
+        Wait.result(node.store.alterConfigs(
                 List.of(new ConfigChange(resource, (current, brokers) -> new ConfigChange.Decision.Become(values)))));
     }
 
@@ -229,7 +230,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         Node three = join(3);
         PartitionId id = putBack(one, two, three);
         one.report(id, 5, 100);
-        get(one.store.releaseLease(1, one.brokerEpoch));
+        Wait.result(one.store.releaseLease(1, one.brokerEpoch));
         two.report(id, 5, 90);
         three.report(id, 5, 90);
         assertNobodyLeads(two.look(id));
@@ -247,7 +248,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         two.report(id, 5, 90);
         three.report(id, 5, 95);
         goOnWithout(1);
-        get(two.store.report(2, two.brokerEpoch, List.of()));
+        Wait.result(two.store.report(2, two.brokerEpoch, List.of()));
         assertThat(two.look(id).leader()).isEqualTo(3);
         one.join();
         assertThat(one.recovering().replicas()).isEmpty();
@@ -276,9 +277,9 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         PartitionId id = putBack(one, two, three);
         Reassignment away = new Reassignment(List.of(4), true);
         Node four = join(4);
-        assertThat(get(one.store.reassign(Map.of(id, away))).outcomes())
+        assertThat(Wait.result(one.store.reassign(Map.of(id, away))).outcomes())
                 .containsEntry(id, ReassignmentOutcome.ACCEPTED);
-        assertThat(get(one.store.reassign(Map.of(id, new Reassignment(null, true))))
+        assertThat(Wait.result(one.store.reassign(Map.of(id, new Reassignment(null, true))))
                         .outcomes())
                 .containsEntry(id, ReassignmentOutcome.NO_WAY_BACK);
         assertThat(four.look(id).replicas()).contains(4);

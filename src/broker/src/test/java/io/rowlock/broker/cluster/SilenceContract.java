@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 public abstract class SilenceContract extends StandbyContract {
 
     private int say(int witness, int silent, Integer... heard) {
-        return get(leadership().testifySilent(witness, epoch(witness), silent, epoch(silent), Set.of(heard)));
+        return Wait.result(leadership().testifySilent(witness, epoch(witness), silent, epoch(silent), Set.of(heard)));
     }
 
     /** After {@code other} did, who says it again if that may count no longer; they hear each other. */
@@ -24,7 +24,8 @@ public abstract class SilenceContract extends StandbyContract {
     }
 
     private ElectionOutcome bringBack(PartitionId id) {
-        return get(leadership().elect(ElectionType.PREFERRED, Set.of(id))).getOrDefault(id, ElectionOutcome.NOT_NEEDED);
+        return Wait.result(leadership().elect(ElectionType.PREFERRED, Set.of(id)))
+                .getOrDefault(id, ElectionOutcome.NOT_NEEDED);
     }
 
     @Test
@@ -72,13 +73,13 @@ public abstract class SilenceContract extends StandbyContract {
         long former = epoch(1);
         join(1);
         assertThat(say(2, 1, 3)).isZero();
-        assertThat(get(leadership().testifySilent(3, epoch(3), 1, former, Set.of(2))))
+        assertThat(Wait.result(leadership().testifySilent(3, epoch(3), 1, former, Set.of(2))))
                 .isZero();
         long formerWitness = epoch(3);
         join(3);
-        assertThat(get(leadership().testifySilent(3, formerWitness, 1, epoch(1), Set.of(2))))
+        assertThat(Wait.result(leadership().testifySilent(3, formerWitness, 1, epoch(1), Set.of(2))))
                 .isZero();
-        assertThat(get(leadership().testifySilent(1, epoch(1), 1, epoch(1), Set.of(2, 3))))
+        assertThat(Wait.result(leadership().testifySilent(1, epoch(1), 1, epoch(1), Set.of(2, 3))))
                 .isZero();
         assertThat(now(id).leader()).isEqualTo(1);
         assertThat(sayWith(2, 3, 1)).isEqualTo(1);
@@ -88,7 +89,7 @@ public abstract class SilenceContract extends StandbyContract {
     void aWitnessThatStopsOrWhoseLeaseRanOutIsNotHeard() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
-        get(leadership().handOver(3, epoch(3)));
+        Wait.result(leadership().handOver(3, epoch(3)));
         say(3, 1, 2);
         assertThat(say(2, 1, 3)).isZero();
         join(3);
@@ -105,7 +106,7 @@ public abstract class SilenceContract extends StandbyContract {
     void whatAReplicaCannotServeItDoesNotLeadForThat() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
-        get(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));
+        Wait.result(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));
         say(2, 1, 3);
         assertThat(sayWith(2, 3, 1)).isEqualTo(1);
         assertThat(now(id).leader()).isEqualTo(3);

@@ -1,10 +1,10 @@
 package io.rowlock.broker.cluster;
 
 import static io.rowlock.broker.cluster.BriefLease.node;
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InSyncChange.Member;
+import io.rowlock.testkit.wait.Wait;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,12 +42,12 @@ class SilentPeersTest {
         for (int id = 1; id <= 3; id++) {
             Membership member =
                     new Membership(cluster, time, time, node(id, new UUID(id, id)), new DepartureTest.Silent());
-            get(member.join());
+            Wait.result(member.join());
             SilentPeers peers = new SilentPeers(member, counting, metadata::image, () -> ANSWER_PAUSE, time, time);
             peers.start();
             nodes.put(id, peers);
         }
-        get(cluster.createTopics(
+        Wait.result(cluster.createTopics(
                 List.of(new NewTopic(new UUID(7, 7), "orders", false, List.of(List.of(1, 2, 3)), Map.of()))));
         metadata.start();
         pass(PATIENCE.plus(A_LOOK), Set.of(1, 3), Set.of(1, 2));
@@ -135,16 +135,16 @@ class SilentPeersTest {
     /** Node 1 is in sync again, and wants to lead. */
     private ElectionOutcome bringBack() {
         PartitionId id = new PartitionId(new UUID(7, 7), 0);
-        MetadataImage now = MetadataImage.EMPTY.apply(get(cluster.changesSince(0)));
+        MetadataImage now = MetadataImage.EMPTY.apply(Wait.result(cluster.changesSince(0)));
         PartitionInfo p =
                 Objects.requireNonNull(now.topic("orders")).partitions().get(0);
         List<Member> all = List.of(member(now, 1), member(now, 2), member(now, 3));
-        get(cluster.alterInSync(
+        Wait.result(cluster.alterInSync(
                 2,
                 member(now, 2).brokerEpoch(),
                 List.of(new InSyncChange(id, p.leaderEpoch(), p.partitionEpoch(), all))));
         return Objects.requireNonNull(
-                get(cluster.elect(ElectionType.PREFERRED, Set.of(id))).get(id));
+                Wait.result(cluster.elect(ElectionType.PREFERRED, Set.of(id))).get(id));
     }
 
     private static Member member(MetadataImage now, int id) {

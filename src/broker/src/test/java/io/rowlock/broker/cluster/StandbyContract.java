@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InSyncResult.Altered;
+import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +26,7 @@ public abstract class StandbyContract extends ReassignmentContract {
     }
 
     private void stop(int node) {
-        get(store().releaseLease(node, epoch(node)));
+        Wait.result(store().releaseLease(node, epoch(node)));
     }
 
     private List<Integer> standby(PartitionId id) {
@@ -77,7 +77,7 @@ public abstract class StandbyContract extends ReassignmentContract {
         alter(1, 3, id, 1, 2, 3);
         stop(2);
         assertThat(standby(id)).containsExactly(2);
-        get(leadership().handOver(1, epoch(1)));
+        Wait.result(leadership().handOver(1, epoch(1)));
         assertIs(now(id), 3, 1, 3);
         assertThat(standby(id)).containsExactly(1, 2);
         stop(3);
@@ -122,7 +122,7 @@ public abstract class StandbyContract extends ReassignmentContract {
         PartitionId id = withStandby();
         stop(2);
         stop(1);
-        get(leadership().elect(ElectionType.UNCLEAN, Set.of(id)));
+        Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(id)));
         assertIs(now(id), 3, 2, 3);
         assertThat(standby(id)).isEmpty();
     }
@@ -130,10 +130,10 @@ public abstract class StandbyContract extends ReassignmentContract {
     @Test
     void noReplicaThatCannotBeServedLeadsFromStandby() {
         PartitionId id = withStandby();
-        get(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));
+        Wait.result(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));
         stop(1);
         assertIs(now(id), NONE, 1, 1);
-        get(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.SERVED)));
+        Wait.result(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.SERVED)));
         assertIs(now(id), NONE, 1, 1);
     }
 }

@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster;
 
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InSyncChange.Member;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -151,7 +151,7 @@ public final class StoreModelCheck {
         NodeRegistration registration =
                 new NodeRegistration(node, new UUID(node, directory), null, Map.of(), TTL, mayLack, lacking);
         String taken = same("register " + node + (other ? " elsewhere" : "") + (mayLack ? " lacking" : ""), side -> {
-            RegistrationResult result = get(side.store().register(registration));
+            RegistrationResult result = Wait.result(side.store().register(registration));
             if (result instanceof Registered registered) {
                 Long former = side.epochs().put(node, registered.brokerEpoch());
                 side.formerEpochs().put(node, former == null ? 0 : former);
@@ -171,7 +171,9 @@ public final class StoreModelCheck {
         for (int id = 1; id <= NODES; id++) {
             int node = id;
             if (random.nextInt(3) > 0) {
-                same("renew " + node, side -> get(side.store().renewLease(node, side.epoch(node, former), TTL)));
+                same(
+                        "renew " + node,
+                        side -> Wait.result(side.store().renewLease(node, side.epoch(node, former), TTL)));
             }
         }
     }
@@ -184,14 +186,16 @@ public final class StoreModelCheck {
 
     private void release(int node) {
         same("release " + node, side -> {
-            get(side.store().releaseLease(node, side.epoch(node, false)));
+            Wait.result(side.store().releaseLease(node, side.epoch(node, false)));
             return "";
         });
     }
 
     private void depose(int by) {
         boolean former = random.nextInt(8) == 0;
-        same("depose " + by, side -> new HashSet<>(get(side.leadership().deposeLapsed(by, side.epoch(by, former)))));
+        same(
+                "depose " + by,
+                side -> new HashSet<>(Wait.result(side.leadership().deposeLapsed(by, side.epoch(by, former)))));
     }
 
     /** The node holds its lease without a gap for the whole of one, as few do by chance; what others do is left to it. */
@@ -201,7 +205,9 @@ public final class StoreModelCheck {
             for (int id = 1; id <= NODES; id++) {
                 int node = id;
                 if (node == by || random.nextInt(3) == 0) {
-                    same("renew " + node, side -> get(side.store().renewLease(node, side.epoch(node, false), TTL)));
+                    same(
+                            "renew " + node,
+                            side -> Wait.result(side.store().renewLease(node, side.epoch(node, false), TTL)));
                 }
             }
         }
@@ -240,7 +246,7 @@ public final class StoreModelCheck {
             }
             same(
                     "silent " + silent,
-                    side -> get(side.leadership()
+                    side -> Wait.result(side.leadership()
                             .testifySilent(
                                     witness,
                                     side.epoch(witness, formerWitness),
@@ -258,7 +264,7 @@ public final class StoreModelCheck {
             boolean formerAccused = random.nextInt(10) == 0;
             same(
                     "testify against " + accused,
-                    side -> get(side.leadership()
+                    side -> Wait.result(side.leadership()
                             .testifyRefused(
                                     witness,
                                     side.epoch(witness, formerWitness),
@@ -270,7 +276,7 @@ public final class StoreModelCheck {
     private void handOver(int node) {
         boolean former = random.nextInt(8) == 0;
         same("handOver " + node, side -> {
-            get(side.leadership().handOver(node, side.epoch(node, former)));
+            Wait.result(side.leadership().handOver(node, side.epoch(node, former)));
             return "";
         });
     }
@@ -285,7 +291,7 @@ public final class StoreModelCheck {
                         id, recover ? ReplicaCondition.SERVED : CONDITIONS.get(random.nextInt(CONDITIONS.size()))));
         same(
                 "report " + node,
-                side -> get(side.leadership().reportReplicas(node, side.epoch(node, former), conditions)));
+                side -> Wait.result(side.leadership().reportReplicas(node, side.epoch(node, former), conditions)));
     }
 
     private List<PartitionId> partitions() {
@@ -308,8 +314,9 @@ public final class StoreModelCheck {
             }
         }
         chosen.add(new PartitionId(new UUID(9, 9), 0));
-        Map<PartitionId, ElectionOutcome> outcomes = get(tested.leadership().elect(type, chosen));
-        assertThat(outcomes).isEqualTo(get(model.leadership().elect(type, chosen)));
+        Map<PartitionId, ElectionOutcome> outcomes =
+                Wait.result(tested.leadership().elect(type, chosen));
+        assertThat(outcomes).isEqualTo(Wait.result(model.leadership().elect(type, chosen)));
         outcomes.values().forEach(outcome -> count("elect " + type + " " + outcome));
     }
 
@@ -325,10 +332,10 @@ public final class StoreModelCheck {
         wanted.put(new PartitionId(new UUID(9, 9), 0), new Reassignment(List.of(1), true));
         step = "reassign " + wanted;
         Map<PartitionId, ReassignmentOutcome> outcomes =
-                get(tested.leadership().reassign(wanted)).outcomes();
+                Wait.result(tested.leadership().reassign(wanted)).outcomes();
         assertThat(outcomes)
                 .as(step)
-                .isEqualTo(get(model.leadership().reassign(wanted)).outcomes());
+                .isEqualTo(Wait.result(model.leadership().reassign(wanted)).outcomes());
         outcomes.values().forEach(outcome -> count("reassign " + outcome));
     }
 
@@ -350,7 +357,7 @@ public final class StoreModelCheck {
         NewTopic topic = new NewTopic(id, "t" + id, false, replicas(), Map.of());
         same(
                 "create a topic",
-                side -> get(side.store().createTopics(List.of(topic))).size());
+                side -> Wait.result(side.store().createTopics(List.of(topic))).size());
         topics.add(id);
     }
 
@@ -364,14 +371,14 @@ public final class StoreModelCheck {
             topics.remove(chosen);
             same(
                     "delete a topic",
-                    side -> get(side.store().deleteTopics(List.of(id))).size());
+                    side -> Wait.result(side.store().deleteTopics(List.of(id))).size());
             return;
         }
         int count = Objects.requireNonNull(modelImage.topic(id)).partitions().size();
         NewPartitions added = new NewPartitions(id, count, replicas());
         same(
                 "add partitions",
-                side -> get(side.store().addPartitions(List.of(added))).size());
+                side -> Wait.result(side.store().addPartitions(List.of(added))).size());
     }
 
     /** All that one node leads, each with members that are right or wrong, by a decision on what is or on what is not. */
@@ -400,10 +407,11 @@ public final class StoreModelCheck {
             models.add(change(model, id, p, stale, members, formerMember, minInSync));
         }
         step = "alter " + models;
-        List<InSyncResult> results = get(tested.leadership().alterInSync(leader, tested.epoch(leader, former), ours));
+        List<InSyncResult> results =
+                Wait.result(tested.leadership().alterInSync(leader, tested.epoch(leader, former), ours));
         assertThat(results)
                 .as(step)
-                .isEqualTo(get(model.leadership().alterInSync(leader, model.epoch(leader, former), models)));
+                .isEqualTo(Wait.result(model.leadership().alterInSync(leader, model.epoch(leader, former), models)));
         results.forEach(result ->
                 count("alter " + (result instanceof InSyncResult.Refused refused ? refused.reason() : "ALTERED")));
         for (int i = 0; i < results.size(); i++) {
@@ -435,12 +443,13 @@ public final class StoreModelCheck {
     }
 
     private void compareImages() {
-        testedImage = testedImage.apply(get(tested.store().changesSince(testedImage.version())));
-        modelImage = modelImage.apply(get(model.store().changesSince(modelImage.version())));
+        testedImage = testedImage.apply(Wait.result(tested.store().changesSince(testedImage.version())));
+        modelImage = modelImage.apply(Wait.result(model.store().changesSince(modelImage.version())));
         assertThat(testedImage.version()).as(step).isEqualTo(modelImage.version());
         assertThat(testedImage.topics()).as(step).containsExactlyInAnyOrderElementsOf(modelImage.topics());
         assertThat(states(testedImage)).as(step).isEqualTo(states(modelImage));
-        MetadataImage whole = MetadataImage.EMPTY.apply(get(tested.store().changesSince(0)));
+        MetadataImage whole =
+                MetadataImage.EMPTY.apply(Wait.result(tested.store().changesSince(0)));
         assertThat(whole.topics()).as(step).containsExactlyInAnyOrderElementsOf(testedImage.topics());
         invariants.check(testedImage);
     }

@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster;
 
-import static io.rowlock.broker.cluster.MetadataStoreContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -91,14 +91,14 @@ class UncleanElectionsTest {
         Map<PartitionId, ReplicaCondition> conditions = new HashMap<>();
         all.forEach(id -> conditions.put(id, ReplicaCondition.FAILED));
         conditions.remove(last);
-        get(store.reportReplicas(2, member.brokerEpoch(), conditions));
+        Wait.result(store.reportReplicas(2, member.brokerEpoch(), conditions));
 
         UncleanElections elections = new UncleanElections(member, store, () -> image, () -> ENABLED, time, time);
         elections.onChange(MetadataImage.EMPTY, image, image.asDelta());
         assertThat(ledBySecondNode(store)).containsExactly(last);
 
         conditions.replaceAll((id, failed) -> ReplicaCondition.SERVED);
-        get(store.reportReplicas(2, member.brokerEpoch(), conditions));
+        Wait.result(store.reportReplicas(2, member.brokerEpoch(), conditions));
         assertThat(ledBySecondNode(store)).containsExactly(last);
         time.advance(UncleanElections.FIRST_PAUSE);
         assertThat(ledBySecondNode(store)).hasSameSizeAs(all);
@@ -107,25 +107,25 @@ class UncleanElectionsTest {
 
     /** Returns what node 2 finds when it comes: many partitions that only node 1 was in sync with. */
     private static MetadataImage loseFirstNode(InMemoryMetadataStore store, Membership second) {
-        get(store.releaseLease(2, register(store, 2)));
+        Wait.result(store.releaseLease(2, register(store, 2)));
         long first = register(store, 1);
         for (int i = 0; i <= UncleanElections.ELECTIONS_MAX / PARTITIONS; i++) {
-            get(store.createTopics(List.of(new NewTopic(
+            Wait.result(store.createTopics(List.of(new NewTopic(
                     new UUID(1, i), "t" + i, false, Collections.nCopies(PARTITIONS, List.of(1, 2)), Map.of()))));
         }
-        get(store.releaseLease(1, first));
-        get(second.join());
-        return MetadataImage.EMPTY.apply(get(store.changesSince(0)));
+        Wait.result(store.releaseLease(1, first));
+        Wait.result(second.join());
+        return MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0)));
     }
 
     /** Returns the broker epoch. */
     private static long register(InMemoryMetadataStore store, int id) {
-        RegistrationResult result = get(store.register(BriefLease.node(id, new UUID(id, id))));
+        RegistrationResult result = Wait.result(store.register(BriefLease.node(id, new UUID(id, id))));
         return ((RegistrationResult.Registered) result).brokerEpoch();
     }
 
     private static List<PartitionId> ledBySecondNode(InMemoryMetadataStore store) {
-        return get(store.changesSince(0)).topics().stream()
+        return Wait.result(store.changesSince(0)).topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(each -> each.leader() == 2)
                         .map(each -> new PartitionId(topic.id(), each.index())))

@@ -3,7 +3,9 @@ package io.rowlock.broker.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.ResourceLeakDetector;
-import io.rowlock.broker.fuzz.Outcome.Defect;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -35,7 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Drowlock.fuzz.input=<file>} sends what a failed run has written.
  */
 class ListenerFuzzTest {
-    private static final Duration TIME = Duration.parse(System.getProperty("rowlock.fuzz.time", "PT15S"));
+    private static final Duration TIME =
+            Duration.parse(System.getProperty("rowlock.fuzz.time", Tier.choose("PT5S", "PT30S")));
     private static final long SEED = Long.getLong("rowlock.fuzz.seed", 1);
     private static final int CLIENTS = 2;
     private static final int STEPS_PER_TIDYING = 1_000;
@@ -58,6 +61,7 @@ class ListenerFuzzTest {
     }
 
     @Test
+    @BothTiers
     void whateverIsSentHarmsNobody() throws Exception {
         Corpus corpus = seeded();
         long end = System.nanoTime() + TIME.toNanos();
@@ -155,7 +159,7 @@ class ListenerFuzzTest {
             throw new UncheckedIOException(e);
         }
         return "the last of these does it: mvn -pl src/broker -am verify -Dtest=ListenerFuzzTest#whatWasFound"
-                + " -Dsurefire.failIfNoSpecifiedTests=false -Drowlock.fuzz.input=" + file;
+                + " -Drowlock.fuzz.input=" + file;
     }
 
     static Stream<Path> findings() throws IOException {
@@ -205,14 +209,12 @@ class ListenerFuzzTest {
     }
 
     /** What the connections took is given back soon after they are gone. */
-    private static void requireGivenBack(FuzzedBroker broker) throws InterruptedException {
+    private static void requireGivenBack(FuzzedBroker broker) {
         // The administrator's own connection is still there, at rest.
-        for (int i = 0; broker.requestBytes() > 0; i++) {
-            if (i == 6_000) {
-                throw new Defect(broker.requestBytes() + " bytes of requests were never given back");
-            }
-            Thread.sleep(10);
-        }
+        Wait.await("the request memory is released")
+                .untilAsserted(() -> assertThat(broker.requestBytes())
+                        .as("bytes of requests")
+                        .isZero());
     }
 
     /** Used after a collection, which is also when leaked buffers are noticed. */

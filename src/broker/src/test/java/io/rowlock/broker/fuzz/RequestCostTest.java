@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
  * length, whatever it asks for.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@LongTier
 class RequestCostTest {
     private static final int REQUEST_BYTES = 1 << 20;
     /** Up to 125 were seen, where each element goes to an owner and back; else up to 50. Most of it is garbage at once. */

@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.MetadataStore;
 import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.NodeRegistration;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,23 +48,15 @@ public abstract class GroupStoreContract {
     /** Lets that much time pass for leases, groups and offsets, without waiting for it. */
     protected abstract void elapse(Duration time);
 
-    protected static <T> T get(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
-    }
-
     /** The slots that a commit did not hold any more. */
     protected static Set<Integer> lost(CompletionStage<KeptCommits> commit) {
-        return get(commit).lostSlots();
+        return Wait.result(commit).lostSlots();
     }
 
     /** Registers a node and returns its broker epoch. */
     protected final long registered(int nodeId) {
         NodeRegistration node = new NodeRegistration(nodeId, new UUID(1, nodeId), null, Map.of(), TTL);
-        return ((Registered) get(metadata().register(node))).brokerEpoch();
+        return ((Registered) Wait.result(metadata().register(node))).brokerEpoch();
     }
 
     /**
@@ -73,15 +66,15 @@ public abstract class GroupStoreContract {
     protected static Map<Integer, SlotGrant> acquire(
             GroupStore store, int nodeId, long brokerEpoch, boolean fromLapsed) {
         Map<Integer, Long> seen = new HashMap<>();
-        List<SlotHolder> holders = get(store.slotHolders());
+        List<SlotHolder> holders = Wait.result(store.slotHolders());
         for (int slot = 0; slot < holders.size(); slot++) {
             SlotHolder holder = holders.get(slot);
             if (holder.nodeId() == SlotHolder.NOBODY || (fromLapsed && holder.lapsed() && holder.nodeId() != nodeId)) {
                 seen.put(slot, holder.epoch());
             }
         }
-        Map<Integer, SlotGrant> held = new HashMap<>(get(store.acquireSlots(nodeId, brokerEpoch)));
-        held.putAll(get(store.takeSlots(nodeId, brokerEpoch, seen, true)));
+        Map<Integer, SlotGrant> held = new HashMap<>(Wait.result(store.acquireSlots(nodeId, brokerEpoch)));
+        held.putAll(Wait.result(store.takeSlots(nodeId, brokerEpoch, seen, true)));
         return held;
     }
 
@@ -92,7 +85,7 @@ public abstract class GroupStoreContract {
 
     protected final UUID topic(String name) {
         UUID id = UUID.randomUUID();
-        get(metadata().createTopics(List.of(new NewTopic(id, name, false, List.of(List.of(1)), Map.of()))));
+        Wait.result(metadata().createTopics(List.of(new NewTopic(id, name, false, List.of(List.of(1)), Map.of()))));
         return id;
     }
 
@@ -105,11 +98,12 @@ public abstract class GroupStoreContract {
     }
 
     protected final List<CommittedOffset> offsetsOf(String group) {
-        return get(groups().fetchOffsets(List.of(new OffsetQuery(group, null)))).get(0);
+        return Wait.result(groups().fetchOffsets(List.of(new OffsetQuery(group, null))))
+                .get(0);
     }
 
     protected final List<GroupSnapshot> allGroups() {
-        return get(groups().loadGroups(slots(0, GroupSlots.COUNT)));
+        return Wait.result(groups().loadGroups(slots(0, GroupSlots.COUNT)));
     }
 
     protected static Set<Integer> slots(int from, int to) {
@@ -184,7 +178,7 @@ public abstract class GroupStoreContract {
         Map<Integer, Long> before = held();
         Map<Integer, Long> after = held();
         assertThat(after.keySet()).isEqualTo(before.keySet());
-        assertThat(get(groups().writeGroups(before, List.of(GroupSnapshot.empty("g")))))
+        assertThat(Wait.result(groups().writeGroups(before, List.of(GroupSnapshot.empty("g")))))
                 .isEqualTo(before.keySet());
         assertThat(allGroups()).isEmpty();
     }
@@ -238,7 +232,7 @@ public abstract class GroupStoreContract {
     void anotherNodeTakesTheSlotsOfOneThatStoppedByPlan() {
         long brokerEpoch = registered(1);
         acquire(groups(), 1, brokerEpoch, true);
-        get(metadata().releaseLease(1, brokerEpoch));
+        Wait.result(metadata().releaseLease(1, brokerEpoch));
         assertThat(acquire(secondGroups(), 2, registered(2), true)).hasSize(GroupSlots.COUNT);
     }
 
@@ -262,7 +256,7 @@ public abstract class GroupStoreContract {
         elapse(TTL);
         long other = registered(2);
         assertThat(acquire(secondGroups(), 2, other, true)).hasSize(GroupSlots.COUNT);
-        get(metadata().releaseLease(2, other));
+        Wait.result(metadata().releaseLease(2, other));
         Map<Integer, SlotGrant> back = acquire(groups(), 1, brokerEpoch, true);
         Map<Integer, SlotGrant> again = acquire(groups(), 1, brokerEpoch, true);
         assertThat(back).hasSize(GroupSlots.COUNT);
@@ -293,10 +287,12 @@ public abstract class GroupStoreContract {
         long second = registered(2);
         Map<Integer, Long> held = SlotGrant.epochs(acquire(groups(), 1, first, true));
         Map<Integer, Long> outdated = Map.of(3, epochOf(held, 3) - 1, 4, epochOf(held, 4));
-        assertThat(get(secondGroups().takeSlots(2, second, outdated, true))).containsOnlyKeys(4);
-        assertThat(get(secondGroups().takeSlots(2, second, outdated, false))).isEmpty();
+        assertThat(Wait.result(secondGroups().takeSlots(2, second, outdated, true)))
+                .containsOnlyKeys(4);
+        assertThat(Wait.result(secondGroups().takeSlots(2, second, outdated, false)))
+                .isEmpty();
         assertThat(lost(groups().commitOffsets(held, List.of()))).containsExactly(4);
-        List<SlotHolder> holders = get(groups().slotHolders());
+        List<SlotHolder> holders = Wait.result(groups().slotHolders());
         assertThat(holders).hasSize(GroupSlots.COUNT);
         assertThat(holders.get(3)).isEqualTo(new SlotHolder(1, first, epochOf(held, 3), false));
         assertThat(holders.get(4).nodeId()).isEqualTo(2);
@@ -307,7 +303,7 @@ public abstract class GroupStoreContract {
         Map<Integer, Long> held = held();
         long old = registered(2);
         registered(2);
-        assertThat(get(secondGroups().takeSlots(2, old, held, true))).isEmpty();
+        assertThat(Wait.result(secondGroups().takeSlots(2, old, held, true))).isEmpty();
         assertThat(lost(groups().commitOffsets(held, List.of()))).isEmpty();
     }
 
@@ -315,9 +311,10 @@ public abstract class GroupStoreContract {
     void whoHasStoppedTakesNothingAnyMore() {
         Map<Integer, Long> held = held();
         long stopped = registered(2);
-        get(metadata().releaseLease(2, stopped));
-        assertThat(get(secondGroups().takeSlots(2, stopped, held, true))).isEmpty();
-        assertThat(get(secondGroups().acquireSlots(2, stopped))).isEmpty();
+        Wait.result(metadata().releaseLease(2, stopped));
+        assertThat(Wait.result(secondGroups().takeSlots(2, stopped, held, true)))
+                .isEmpty();
+        assertThat(Wait.result(secondGroups().acquireSlots(2, stopped))).isEmpty();
         assertThat(lost(groups().commitOffsets(held, List.of()))).isEmpty();
     }
 
@@ -328,31 +325,31 @@ public abstract class GroupStoreContract {
         LeadershipStore elections = (LeadershipStore) metadata();
         // The first one says it again: where the machine stands still in between, that counts no longer.
         for (int witness : List.of(2, 3, 2)) {
-            get(elections.testifyRefused(witness, registered(witness), 1, deposed));
+            Wait.result(elections.testifyRefused(witness, registered(witness), 1, deposed));
         }
-        assertThat(get(groups().acquireSlots(1, deposed))).isEmpty();
-        assertThat(get(groups().takeSlots(1, deposed, held, true))).isEmpty();
+        assertThat(Wait.result(groups().acquireSlots(1, deposed))).isEmpty();
+        assertThat(Wait.result(groups().takeSlots(1, deposed, held, true))).isEmpty();
         // What nobody took from it is still its own.
         assertThat(lost(groups().commitOffsets(held, List.of()))).isEmpty();
-        assertThat(get(groups().acquireSlots(1, registered(1)))).hasSize(GroupSlots.COUNT);
+        assertThat(Wait.result(groups().acquireSlots(1, registered(1)))).hasSize(GroupSlots.COUNT);
     }
 
     @Test
     void whoIsAboutToStopServesAsBefore() {
         long stopping = registered(1);
         Map<Integer, Long> held = SlotGrant.epochs(acquire(groups(), 1, stopping, true));
-        get(((LeadershipStore) metadata()).handOver(1, stopping));
-        assertThat(get(groups().acquireSlots(1, stopping))).containsOnlyKeys(held.keySet());
+        Wait.result(((LeadershipStore) metadata()).handOver(1, stopping));
+        assertThat(Wait.result(groups().acquireSlots(1, stopping))).containsOnlyKeys(held.keySet());
     }
 
     @Test
     void slotsThatAreGivenBackAreNobodysAndWrittenByNobody() {
         Map<Integer, Long> held = held();
         Map<Integer, Long> some = Map.of(0, epochOf(held, 0), 63, epochOf(held, 63), 7, epochOf(held, 7) - 1);
-        assertThat(get(groups().releaseSlots(some))).containsExactlyInAnyOrder(0, 63);
-        assertThat(get(groups().releaseSlots(some))).isEmpty();
+        assertThat(Wait.result(groups().releaseSlots(some))).containsExactlyInAnyOrder(0, 63);
+        assertThat(Wait.result(groups().releaseSlots(some))).isEmpty();
         assertThat(lost(groups().commitOffsets(held, List.of()))).containsExactlyInAnyOrder(0, 63);
-        List<SlotHolder> holders = get(groups().slotHolders());
+        List<SlotHolder> holders = Wait.result(groups().slotHolders());
         assertThat(holders.get(63).nodeId()).isEqualTo(SlotHolder.NOBODY);
         assertThat(holders.get(63).lapsed()).isFalse();
         assertThat(holders.get(7).nodeId()).isEqualTo(1);
@@ -363,9 +360,9 @@ public abstract class GroupStoreContract {
     void theLeaseOfWhoHasASlotIsSeen() {
         held();
         registered(2);
-        assertThat(get(groups().slotHolders())).noneMatch(SlotHolder::lapsed);
+        assertThat(Wait.result(groups().slotHolders())).noneMatch(SlotHolder::lapsed);
         elapse(TTL);
-        assertThat(get(groups().slotHolders())).allMatch(SlotHolder::lapsed);
+        assertThat(Wait.result(groups().slotHolders())).allMatch(SlotHolder::lapsed);
     }
 
     private static long epochOf(Map<Integer, Long> held, int slot) {
@@ -381,14 +378,14 @@ public abstract class GroupStoreContract {
         String kept = "kept";
         String free = idOutsideOf(kept);
         for (String id : List.of(kept, free)) {
-            get(groups().writeGroups(held, List.of(stable(id, Set.of("t"), member("m", null)))));
-            get(groups().commitOffsets(held, List.of(commit(id, topic, 0, 1))));
+            Wait.result(groups().writeGroups(held, List.of(stable(id, Set.of("t"), member("m", null)))));
+            Wait.result(groups().commitOffsets(held, List.of(commit(id, topic, 0, 1))));
         }
         Map<Integer, Long> stale = withoutSlotOf(kept, held);
         Set<Integer> lost = Set.of(GroupSlots.of(kept));
 
         List<GroupSnapshot> emptied = List.of(emptied(kept), emptied(free));
-        assertThat(get(groups().writeGroups(stale, emptied))).isEqualTo(lost);
+        assertThat(Wait.result(groups().writeGroups(stale, emptied))).isEqualTo(lost);
         assertThat(allGroups()).containsExactlyInAnyOrder(stable(kept, Set.of("t"), member("m", null)), emptied(free));
 
         List<OffsetCommit> commits = List.of(commit(kept, topic, 0, 2), commit(free, topic, 0, 2));
@@ -397,18 +394,19 @@ public abstract class GroupStoreContract {
         assertThat(offsetsOf(free)).containsExactly(committed(topic, 0, 2));
 
         List<OffsetKey> keys = List.of(new OffsetKey(kept, topic, 0), new OffsetKey(free, topic, 0));
-        assertThat(get(groups().deleteOffsets(stale, keys))).isEqualTo(lost);
+        assertThat(Wait.result(groups().deleteOffsets(stale, keys))).isEqualTo(lost);
         assertThat(offsetsOf(kept)).hasSize(1);
         assertThat(offsetsOf(free)).isEmpty();
 
-        assertThat(get(groups().deleteGroups(stale, Set.of(kept, free)))).isEqualTo(lost);
+        assertThat(Wait.result(groups().deleteGroups(stale, Set.of(kept, free))))
+                .isEqualTo(lost);
         assertThat(allGroups()).extracting(GroupSnapshot::groupId).containsExactly(kept);
 
-        get(groups().writeGroups(held, List.of(emptied(kept))));
+        Wait.result(groups().writeGroups(held, List.of(emptied(kept))));
         elapse(RETENTION);
-        assertThat(get(groups().expireOffsets(stale, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(stale, RETENTION))).isEmpty();
         assertThat(offsetsOf(kept)).hasSize(1);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).containsExactly(kept);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly(kept);
     }
 
     @Test
@@ -448,8 +446,8 @@ public abstract class GroupStoreContract {
         assertThat(longest.getBytes(StandardCharsets.UTF_8)).hasSize(WriteRules.GROUP_ID_BYTES_MAX);
         String longer = longest.substring(1) + "xx";
         GroupSnapshot group = stable(longest, Set.of(), member(longer.repeat(10), longer.repeat(10)));
-        get(groups().writeGroups(held, List.of(group)));
-        get(groups().commitOffsets(held, List.of(commit(longest, topic, 0, 1))));
+        Wait.result(groups().writeGroups(held, List.of(group)));
+        Wait.result(groups().commitOffsets(held, List.of(commit(longest, topic, 0, 1))));
         assertThat(allGroups()).containsExactly(group);
         assertThat(offsetsOf(longest)).hasSize(1);
         assertDefect(groups().writeGroups(held, List.of(GroupSnapshot.empty(longer))));
@@ -467,7 +465,7 @@ public abstract class GroupStoreContract {
     @Test
     void aGroupIsFoundAsItWasWritten() {
         GroupSnapshot group = stable("g", Set.of("a", "b"), member("m1", "instance"), member("m2", null));
-        get(groups().writeGroups(held(), List.of(group)));
+        Wait.result(groups().writeGroups(held(), List.of(group)));
         assertThat(allGroups()).containsExactly(group);
     }
 
@@ -478,23 +476,23 @@ public abstract class GroupStoreContract {
         for (GroupPhase phase : GroupPhase.values()) {
             written.add(new GroupSnapshot("g-" + phase, phase, "connect", 7, null, null, null, List.of()));
         }
-        get(groups().writeGroups(held, written));
+        Wait.result(groups().writeGroups(held, written));
         assertThat(allGroups()).containsExactlyInAnyOrderElementsOf(written);
     }
 
     @Test
     void aGroupIsRewrittenWhole() {
         Map<Integer, Long> held = held();
-        get(groups().writeGroups(
+        Wait.result(groups().writeGroups(
                         held,
                         List.of(
                                 stable("g", Set.of("a"), member("gone", "i1"), member("stays", "i2")),
                                 stable("untouched", null, member("gone", "i1")))));
         // The instance of the member that went comes back with another member id.
         GroupSnapshot rewritten = stable("g", null, member("stays", null), member("came", "i1"));
-        get(groups().writeGroups(held, List.of(rewritten)));
+        Wait.result(groups().writeGroups(held, List.of(rewritten)));
         assertThat(allGroups()).containsExactlyInAnyOrder(rewritten, stable("untouched", null, member("gone", "i1")));
-        get(groups().writeGroups(held, List.of(emptied("g"))));
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
         assertThat(allGroups())
                 .containsExactlyInAnyOrder(emptied("g"), stable("untouched", null, member("gone", "i1")));
     }
@@ -504,22 +502,22 @@ public abstract class GroupStoreContract {
         List<GroupSnapshot> written = IntStream.range(0, 200)
                 .mapToObj(i -> GroupSnapshot.empty("group-" + i))
                 .toList();
-        get(groups().writeGroups(held(), written));
-        List<GroupSnapshot> some = get(secondGroups().loadGroups(slots(10, 30)));
+        Wait.result(groups().writeGroups(held(), written));
+        List<GroupSnapshot> some = Wait.result(secondGroups().loadGroups(slots(10, 30)));
         assertThat(some)
                 .containsExactlyInAnyOrderElementsOf(written.stream()
                         .filter(group -> slots(10, 30).contains(GroupSlots.of(group.groupId())))
                         .toList());
         assertThat(some).isNotEmpty();
-        assertThat(get(groups().loadGroups(Set.of()))).isEmpty();
+        assertThat(Wait.result(groups().loadGroups(Set.of()))).isEmpty();
     }
 
     @Test
     void rewritingAGroupKeepsItsOffsets() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 5))));
-        get(groups().writeGroups(held, List.of(stable("g", null, member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 5))));
+        Wait.result(groups().writeGroups(held, List.of(stable("g", null, member("m", null)))));
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 5));
     }
 
@@ -527,9 +525,10 @@ public abstract class GroupStoreContract {
     void aDeletedGroupIsGoneWithItsOffsets() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().writeGroups(held, List.of(stable("g", null, member("m", null)), emptied("other"))));
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 5), commit("other", topic, 0, 6))));
-        assertThat(get(groups().deleteGroups(held, Set.of("g", "unknown")))).isEmpty();
+        Wait.result(groups().writeGroups(held, List.of(stable("g", null, member("m", null)), emptied("other"))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 5), commit("other", topic, 0, 6))));
+        assertThat(Wait.result(groups().deleteGroups(held, Set.of("g", "unknown"))))
+                .isEmpty();
         assertThat(allGroups()).containsExactly(emptied("other"));
         assertThat(offsetsOf("g")).isEmpty();
         assertThat(offsetsOf("other")).hasSize(1);
@@ -541,9 +540,9 @@ public abstract class GroupStoreContract {
         Map<Integer, Long> held = held();
         String id = "gruppe äöü 組 \ud83d\udd12 \"quoted\" \\ {a,b} NULL";
         GroupSnapshot group = stable(id, Set.of("a", "NULL", "b,c", "\"\\"), member("m\t\n" + id, id));
-        get(groups().writeGroups(held, List.of(group)));
+        Wait.result(groups().writeGroups(held, List.of(group)));
         OffsetCommit commit = new OffsetCommit(new OffsetKey(id, topic, 0), 1, 2, id, null);
-        get(groups().commitOffsets(held, List.of(commit)));
+        Wait.result(groups().commitOffsets(held, List.of(commit)));
         assertThat(allGroups()).containsExactly(group);
         assertThat(offsetsOf(id)).containsExactly(new CommittedOffset(topic, 0, 1, 2, id));
     }
@@ -554,8 +553,8 @@ public abstract class GroupStoreContract {
     void aCommittedOffsetIsFoundAsItWasWritten() {
         UUID topic = topic("t");
         OffsetCommit commit = new OffsetCommit(new OffsetKey("g", topic, 3), Long.MAX_VALUE, 9, "note", null);
-        get(groups().commitOffsets(held(), List.of(commit)));
-        assertThat(get(secondGroups().fetchOffsets(List.of(new OffsetQuery("g", null)))))
+        Wait.result(groups().commitOffsets(held(), List.of(commit)));
+        assertThat(Wait.result(secondGroups().fetchOffsets(List.of(new OffsetQuery("g", null)))))
                 .containsExactly(List.of(new CommittedOffset(topic, 3, Long.MAX_VALUE, 9, "note")));
     }
 
@@ -572,7 +571,7 @@ public abstract class GroupStoreContract {
     @Test
     void aCommitMakesAGroupWithoutMembers() {
         UUID topic = topic("t");
-        get(groups().commitOffsets(held(), List.of(commit("g", topic, 0, 1))));
+        Wait.result(groups().commitOffsets(held(), List.of(commit("g", topic, 0, 1))));
         assertThat(allGroups()).containsExactly(GroupSnapshot.empty("g"));
     }
 
@@ -581,8 +580,8 @@ public abstract class GroupStoreContract {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         GroupSnapshot group = stable("g", Set.of("t"), member("m", null));
-        get(groups().writeGroups(held, List.of(group)));
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        Wait.result(groups().writeGroups(held, List.of(group)));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
         assertThat(allGroups()).containsExactly(group);
     }
 
@@ -590,7 +589,7 @@ public abstract class GroupStoreContract {
     void theLastCommitWins() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().commitOffsets(
+        Wait.result(groups().commitOffsets(
                         held,
                         List.of(
                                 commit("g", topic, 0, 7),
@@ -598,7 +597,7 @@ public abstract class GroupStoreContract {
                                 commit("h", topic, 0, 3),
                                 commit("g", topic, 0, 5))));
         assertThat(offsetsOf("g")).containsExactlyInAnyOrder(committed(topic, 0, 5), committed(topic, 1, 1));
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 2))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 2))));
         assertThat(offsetsOf("g")).containsExactlyInAnyOrder(committed(topic, 0, 2), committed(topic, 1, 1));
         assertThat(offsetsOf("h")).containsExactly(committed(topic, 0, 3));
     }
@@ -609,9 +608,9 @@ public abstract class GroupStoreContract {
         UUID gone = topic("gone");
         UUID unknown = UUID.randomUUID();
         Map<Integer, Long> held = held();
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", gone, 0, 1))));
-        get(metadata().deleteTopics(List.of(gone)));
-        KeptCommits kept = get(groups().commitOffsets(
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", gone, 0, 1))));
+        Wait.result(metadata().deleteTopics(List.of(gone)));
+        KeptCommits kept = Wait.result(groups().commitOffsets(
                         held,
                         List.of(
                                 commit("g", unknown, 0, 1),
@@ -622,9 +621,9 @@ public abstract class GroupStoreContract {
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 2));
         assertThat(offsetsOf("only-unknown")).isEmpty();
         Map<Integer, Long> one = Map.of(GroupSlots.of("g"), held.getOrDefault(GroupSlots.of("g"), 0L));
-        assertThat(get(groups().commitOffsets(one, List.of(commit("g", gone, 0, 1)))))
+        assertThat(Wait.result(groups().commitOffsets(one, List.of(commit("g", gone, 0, 1)))))
                 .isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
-        assertThat(get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 3)))))
+        assertThat(Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 3)))))
                 .isEqualTo(new KeptCommits(Set.of(), Set.of()));
     }
 
@@ -633,8 +632,8 @@ public abstract class GroupStoreContract {
         UUID gone = topic("gone");
         UUID stays = topic("stays");
         Map<Integer, Long> held = held();
-        get(groups().commitOffsets(held, List.of(commit("g", gone, 0, 1), commit("g", stays, 0, 2))));
-        get(metadata().deleteTopics(List.of(gone)));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", gone, 0, 1), commit("g", stays, 0, 2))));
+        Wait.result(metadata().deleteTopics(List.of(gone)));
         assertThat(offsetsOf("g")).containsExactly(committed(stays, 0, 2));
         topic("gone");
         assertThat(offsetsOf("g")).containsExactly(committed(stays, 0, 2));
@@ -644,14 +643,14 @@ public abstract class GroupStoreContract {
     void queriesAreAnsweredInTheirOrder() {
         UUID t = topic("t");
         UUID u = topic("u");
-        get(groups().commitOffsets(
+        Wait.result(groups().commitOffsets(
                         held(),
                         List.of(
                                 commit("g", t, 0, 1),
                                 commit("g", t, 1, 2),
                                 commit("g", u, 0, 3),
                                 commit("h", u, 0, 4))));
-        List<List<CommittedOffset>> answers = get(groups().fetchOffsets(List.of(
+        List<List<CommittedOffset>> answers = Wait.result(groups().fetchOffsets(List.of(
                 new OffsetQuery("h", null),
                 new OffsetQuery("unknown", null),
                 new OffsetQuery("g", Set.of(t, UUID.randomUUID())),
@@ -666,16 +665,16 @@ public abstract class GroupStoreContract {
         assertThat(answers.get(4))
                 .containsExactlyInAnyOrder(committed(t, 0, 1), committed(t, 1, 2), committed(u, 0, 3));
         assertThat(answers.get(5)).containsExactly(committed(u, 0, 3));
-        assertThat(get(groups().fetchOffsets(List.of()))).isEmpty();
+        assertThat(Wait.result(groups().fetchOffsets(List.of()))).isEmpty();
     }
 
     @Test
     void deletedOffsetsAreGone() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().commitOffsets(
+        Wait.result(groups().commitOffsets(
                         held, List.of(commit("g", topic, 0, 1), commit("g", topic, 1, 2), commit("h", topic, 0, 3))));
-        Collection<Integer> lost = get(groups().deleteOffsets(
+        Collection<Integer> lost = Wait.result(groups().deleteOffsets(
                         held,
                         List.of(
                                 new OffsetKey("g", topic, 0),
@@ -702,9 +701,9 @@ public abstract class GroupStoreContract {
             assertThat(offsetsOf("g" + group)).hasSize(100).allMatch(one -> one.offset() == 2);
         }
         assertThat(lost(groups().commitOffsets(held, List.of()))).isEmpty();
-        assertThat(get(groups().writeGroups(held, List.of()))).isEmpty();
-        assertThat(get(groups().deleteOffsets(held, List.of()))).isEmpty();
-        assertThat(get(groups().deleteGroups(held, Set.of()))).isEmpty();
+        assertThat(Wait.result(groups().writeGroups(held, List.of()))).isEmpty();
+        assertThat(Wait.result(groups().deleteOffsets(held, List.of()))).isEmpty();
+        assertThat(Wait.result(groups().deleteGroups(held, Set.of()))).isEmpty();
     }
 
     // Expiry
@@ -713,35 +712,35 @@ public abstract class GroupStoreContract {
     void offsetsOfConsumersThatAreNoGroupExpireAfterTheirCommit() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
         elapse(RETENTION.minus(MOMENT));
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 1, 2))));
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 1, 2))));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("g")).hasSize(2);
         elapse(MOMENT);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 1, 2));
         elapse(RETENTION);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
         assertThat(allGroups()).isEmpty();
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
     }
 
     @Test
     void offsetsOfAnEmptiedGroupExpireAfterItWasLeft() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().writeGroups(held, List.of(stable("g", Set.of("t"), member("m", null)))));
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        Wait.result(groups().writeGroups(held, List.of(stable("g", Set.of("t"), member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
         elapse(RETENTION);
-        get(groups().writeGroups(held, List.of(emptied("g"))));
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
         elapse(RETENTION.minus(MOMENT));
         // Written again while it is empty: that does not begin anew.
-        get(groups().writeGroups(held, List.of(emptied("g"))));
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("g")).hasSize(1);
         elapse(MOMENT);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
         assertThat(offsetsOf("g")).isEmpty();
     }
 
@@ -749,10 +748,10 @@ public abstract class GroupStoreContract {
     void anOffsetCommittedAfterItsGroupWasLeftExpiresLater() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().writeGroups(held, List.of(emptied("g"))));
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
         elapse(RETENTION);
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("g")).hasSize(1);
     }
 
@@ -761,17 +760,17 @@ public abstract class GroupStoreContract {
         UUID subscribed = topic("subscribed");
         UUID other = topic("other");
         Map<Integer, Long> held = held();
-        get(groups().writeGroups(held, List.of(stable("g", Set.of("subscribed"), member("m", null)))));
-        get(groups().commitOffsets(held, List.of(commit("g", subscribed, 0, 1), commit("g", other, 0, 2))));
+        Wait.result(groups().writeGroups(held, List.of(stable("g", Set.of("subscribed"), member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", subscribed, 0, 1), commit("g", other, 0, 2))));
         elapse(RETENTION.minus(MOMENT));
-        get(groups().expireOffsets(held, RETENTION));
+        Wait.result(groups().expireOffsets(held, RETENTION));
         assertThat(offsetsOf("g")).hasSize(2);
         elapse(MOMENT);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("g")).containsExactly(committed(subscribed, 0, 1));
-        get(groups().deleteOffsets(held, List.of(new OffsetKey("g", subscribed, 0))));
+        Wait.result(groups().deleteOffsets(held, List.of(new OffsetKey("g", subscribed, 0))));
         // Without offsets, but not without members.
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(allGroups()).hasSize(1);
     }
 
@@ -788,10 +787,11 @@ public abstract class GroupStoreContract {
                 null,
                 Set.of(),
                 List.of(member("m", null)));
-        get(groups().writeGroups(held, List.of(stable("unknown", null, member("m", null)), rebalancing)));
-        get(groups().commitOffsets(held, List.of(commit("unknown", topic, 0, 1), commit("rebalancing", topic, 0, 1))));
+        Wait.result(groups().writeGroups(held, List.of(stable("unknown", null, member("m", null)), rebalancing)));
+        Wait.result(groups().commitOffsets(
+                        held, List.of(commit("unknown", topic, 0, 1), commit("rebalancing", topic, 0, 1))));
         elapse(RETENTION.multipliedBy(2));
-        assertThat(get(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("unknown")).hasSize(1);
         assertThat(offsetsOf("rebalancing")).hasSize(1);
     }
@@ -802,7 +802,7 @@ public abstract class GroupStoreContract {
         Map<Integer, Long> held = held();
         Duration shorter = Duration.ofHours(1);
         Duration longer = RETENTION.multipliedBy(2);
-        get(groups().commitOffsets(
+        Wait.result(groups().commitOffsets(
                         held,
                         List.of(
                                 keptFor("g", topic, 0, shorter),
@@ -811,22 +811,22 @@ public abstract class GroupStoreContract {
                                 keptFor("left", topic, 0, shorter))));
         elapse(shorter.minus(MOMENT));
         // The next commit of the same partition may not say so any more; a group may be left only now.
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 2, 1))));
-        get(groups().writeGroups(held, List.of(stable("left", Set.of("t"), member("m", null)))));
-        get(groups().writeGroups(held, List.of(emptied("left"))));
-        get(groups().expireOffsets(held, RETENTION));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 2, 1))));
+        Wait.result(groups().writeGroups(held, List.of(stable("left", Set.of("t"), member("m", null)))));
+        Wait.result(groups().writeGroups(held, List.of(emptied("left"))));
+        Wait.result(groups().expireOffsets(held, RETENTION));
         assertThat(offsetsOf("g")).hasSize(3);
         elapse(MOMENT);
-        get(groups().expireOffsets(held, RETENTION));
+        Wait.result(groups().expireOffsets(held, RETENTION));
         assertThat(offsetsOf("g")).extracting(CommittedOffset::partition).containsExactlyInAnyOrder(1, 2);
         assertThat(offsetsOf("left")).hasSize(1);
         elapse(shorter);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).containsExactly("left");
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("left");
         elapse(RETENTION);
-        get(groups().expireOffsets(held, RETENTION));
+        Wait.result(groups().expireOffsets(held, RETENTION));
         assertThat(offsetsOf("g")).extracting(CommittedOffset::partition).containsExactly(1);
         elapse(RETENTION);
-        assertThat(get(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
     }
 
     private static OffsetCommit keptFor(String group, UUID topic, int partition, Duration retention) {
@@ -837,10 +837,11 @@ public abstract class GroupStoreContract {
     void aGroupWithNothingLeftIsForgotten() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        get(groups().writeGroups(held, List.of(emptied("empty"), stable("members", null, member("m", null)))));
-        get(groups().commitOffsets(held, List.of(commit("deleted-topic", topic, 0, 1))));
-        get(metadata().deleteTopics(List.of(topic)));
-        assertThat(get(groups().expireOffsets(held, RETENTION))).containsExactlyInAnyOrder("empty", "deleted-topic");
+        Wait.result(groups().writeGroups(held, List.of(emptied("empty"), stable("members", null, member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("deleted-topic", topic, 0, 1))));
+        Wait.result(metadata().deleteTopics(List.of(topic)));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION)))
+                .containsExactlyInAnyOrder("empty", "deleted-topic");
         assertThat(allGroups()).extracting(GroupSnapshot::groupId).containsExactly("members");
     }
 
@@ -849,10 +850,10 @@ public abstract class GroupStoreContract {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         String other = idOutsideOf("g");
-        get(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit(other, topic, 0, 1))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit(other, topic, 0, 1))));
         elapse(RETENTION);
         Map<Integer, Long> one = Map.of(GroupSlots.of("g"), held.getOrDefault(GroupSlots.of("g"), 0L));
-        assertThat(get(groups().expireOffsets(one, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(one, RETENTION))).containsExactly("g");
         assertThat(offsetsOf(other)).hasSize(1);
     }
 }

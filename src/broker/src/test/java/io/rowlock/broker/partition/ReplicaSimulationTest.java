@@ -3,14 +3,17 @@ package io.rowlock.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What must always hold for one partition's replicas, over many histories. */
+@BothTiers
 class ReplicaSimulationTest {
 
-    private static final int HISTORIES = Integer.getInteger("rowlock.replica.histories", 1000);
+    private static final int HISTORIES = Integer.getInteger("rowlock.replica.histories", Tier.choose(200, 1_000));
     private static final int FIRST = Integer.getInteger("rowlock.replica.seed", 0);
 
     /** Lost answers are told, and there are thousands. */

@@ -3,6 +3,8 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * rowlock.simulation.seed} say.
  */
 class ClusterSimulationTest {
-    static final int ON_CI = 2_000;
+    private static final int SEEDS = Tier.choose(200, 2_000);
     /** So often in a thousand clusters at least: what does not happen proves nothing. */
     private static final Map<String, Integer> PER_THOUSAND_AT_LEAST = Map.ofEntries(
             Map.entry("elections", 3_000),
@@ -58,12 +60,13 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @BothTiers
     void keepsEveryPromiseWhateverHappens() throws InterruptedException {
-        int count = Integer.getInteger("rowlock.simulation.seeds", ON_CI);
+        int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
         long first = Long.getLong("rowlock.simulation.seed", 0);
         Tally tally = new SeedRuns(ClusterSimulationTest::run).goThrough(first, count);
         System.out.println("Clusters from seed " + first + " on: " + tally);
-        if (count >= ON_CI) {
+        if (count >= SEEDS) {
             PER_THOUSAND_AT_LEAST.forEach((what, least) ->
                     assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 1000));
         }
@@ -82,7 +85,7 @@ class ClusterSimulationTest {
             throw new AssertionError(
                     "The cluster of seed " + seed + " went wrong after " + simulation.nowMillis()
                             + " ms. Once more, it alone: mvn -pl src/broker -am test -Dtest=ClusterSimulationTest"
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Drowlock.simulation.seeds=1"
+                            + " -Drowlock.simulation.seeds=1"
                             + " -Drowlock.simulation.seed=" + seed,
                     e);
         }

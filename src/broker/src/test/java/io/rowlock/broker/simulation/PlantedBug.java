@@ -92,6 +92,11 @@ enum PlantedBug {
         return simulation == SeededReplicas.class ? REPLICAS_SEEDS_MAX : CLUSTER_SEEDS_MAX;
     }
 
+    /** The same simulation of a broker without the bug. */
+    LongFunction<@Nullable String> control() {
+        return simulation == SeededReplicas.class ? new SeededReplicas() : new SeededCluster();
+    }
+
     /** The simulation of a broker that has the bug: says what goes wrong with a seed, or null. */
     @SuppressWarnings("unchecked") // by the constructor
     LongFunction<@Nullable String> simulation() {

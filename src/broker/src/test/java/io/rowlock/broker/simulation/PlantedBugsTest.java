@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulations find each {@link PlantedBug}, with seeds that every build goes through without it. */
+/** The simulations find each {@link PlantedBug}, with a seed that passes without it. */
 class PlantedBugsTest {
     private static final QuietLog QUIET = new QuietLog("io.rowlock");
 
@@ -42,6 +42,9 @@ class PlantedBugsTest {
         for (int i = 0; i < bug.seedsMax(); i++) {
             String wrong = mutant.apply(bug.firstSeed() + i);
             if (wrong != null) {
+                assertThat(bug.control().apply(bug.firstSeed() + i))
+                        .as("the same seed without the bug")
+                        .isNull();
                 return "seed " + (bug.firstSeed() + i) + ": "
                         + wrong.lines().findFirst().orElse("");
             }

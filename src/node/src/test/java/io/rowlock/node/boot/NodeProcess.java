@@ -2,11 +2,10 @@ package io.rowlock.node.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.port.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,14 +41,15 @@ final class NodeProcess implements AutoCloseable {
 
     /** @param settings {@code name=value}, which override the free ports */
     static NodeProcess start(Path directory, Map<String, String> environment, String... settings) throws IOException {
-        int httpPort = freePort();
-        int kafkaPort = freePort();
+        int httpPort = FreePorts.take();
+        int kafkaPort = FreePorts.take();
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dquarkus.http.port=" + httpPort,
                 "-Drowlock.listeners.client.port=" + kafkaPort,
-                "-Drowlock.listeners.peer.port=" + freePort(),
+                "-Drowlock.listeners.peer.port=" + FreePorts.take(),
                 "-jar",
                 JAR.toString()));
         for (String setting : settings) {
@@ -59,12 +59,6 @@ final class NodeProcess implements AutoCloseable {
                 new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
         return new NodeProcess(builder.start(), httpPort, kafkaPort);
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private void readAll() {

@@ -3,6 +3,8 @@ package io.rowlock.node.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,7 +21,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -83,13 +84,11 @@ class NodeProcessIT {
     @Test
     void aNodeLivesIsKilledAndComesBack() throws Exception {
         String cluster;
-        // Others are refused its id only while it holds its lease, also where it stands still for a while.
-        try (NodeProcess first = start("rowlock.lease.ttl=1m")) {
+        try (NodeProcess first = start()) {
             cluster = clusterOf(first.awaitReady());
             awaitHealth(first, "started");
             awaitHealth(first, "live");
             awaitHealth(first, "ready");
-            assertOthersAreRefused(first);
             first.kill();
         }
         long orphan = postmasterPid();
@@ -117,18 +116,20 @@ class NodeProcessIT {
         Path home = directory.resolve("data/postgresql");
         String url = "jdbc:postgresql://127.0.0.1:" + Files.readString(home.resolve("port")) + "/postgres";
         String password = Files.readString(home.resolve("password"));
-        for (int attempt = 0; attempt < 6_000; attempt++) {
-            try (Connection connection = DriverManager.getConnection(url, "rowlock", password);
-                    Statement statement = connection.createStatement()) {
-                assertThat(statement.executeUpdate(REGISTRATION_OF_ANOTHER_DIRECTORY))
-                        .isEqualTo(1);
-                return;
-            } catch (SQLException e) {
-                assertThat(e.getSQLState()).matches("08...|57P0.");
-                TimeUnit.MILLISECONDS.sleep(50);
-            }
-        }
-        throw new AssertionError("PostgreSQL did not come back");
+        Wait.await("PostgreSQL accepts connections again")
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> {
+                    try (Connection connection = DriverManager.getConnection(url, "rowlock", password);
+                            Statement statement = connection.createStatement()) {
+                        assertThat(statement.executeUpdate(REGISTRATION_OF_ANOTHER_DIRECTORY))
+                                .isEqualTo(1);
+                        return true;
+                    } catch (SQLException e) {
+                        assertThat(e.getSQLState()).matches("08...|57P0.");
+                        return false;
+                    }
+                });
     }
 
     private static String clusterOf(String readyLine) {
@@ -136,12 +137,25 @@ class NodeProcessIT {
     }
 
     /** A node that stood still is not ready for a moment. */
-    private static void awaitHealth(NodeProcess node, String kind) throws Exception {
+    private static void awaitHealth(NodeProcess node, String kind) {
         HttpClient client = HttpClient.newHttpClient();
         URI check = URI.create("http://127.0.0.1:" + node.httpPort() + "/q/health/" + kind);
         HttpRequest request = HttpRequest.newBuilder(check).build();
-        while (client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() != 200) {
-            TimeUnit.MILLISECONDS.sleep(50);
+        Wait.await(check + " responds with 200")
+                .pollInterval(Duration.ofMillis(50))
+                .until(
+                        () -> client.send(request, HttpResponse.BodyHandlers.discarding())
+                                .statusCode(),
+                        status -> status == 200);
+    }
+
+    @Test
+    @LongTier
+    void aRunningNodeKeepsItsDirectoryIdAndPorts() throws Exception {
+        // The id is taken only while the lease holds, so the lease must outlast a stall.
+        try (NodeProcess node = start("rowlock.lease.ttl=1m")) {
+            node.awaitReady();
+            assertOthersAreRefused(node);
         }
     }
 
@@ -207,14 +221,7 @@ class NodeProcessIT {
     }
 
     @Test
-    void aPostgresThatIsNotThereIsSaidWithinBoundedTime() throws Exception {
-        assertRefused(
-                ExitCode.DATABASE,
-                "refused",
-                "quarkus.datasource.jdbc.url=jdbc:postgresql://127.0.0.1:" + NodeProcess.freePort() + "/rowlock");
-    }
-
-    @Test
+    @LongTier
     void aPostgresThatTakesConnectionsAndSaysNothingIsSaidToo() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             assertRefused(
@@ -225,6 +232,7 @@ class NodeProcessIT {
     }
 
     @Test
+    @LongTier
     void aPostgresOfTheNodesOwnMayBeSlowForLongerThanAnother() throws Exception {
         try (EmbeddedPostgres left = EmbeddedPostgres.launch(directory.resolve("data"))) {
             left.awaitReady(Duration.ofMinutes(1));

@@ -26,6 +26,7 @@ import io.rowlock.broker.group.SlotGrant;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
 import io.rowlock.node.metadata.TestDatabase;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -37,7 +38,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,24 +73,21 @@ class PostgresGroupBehaviourTest {
     void emptyTheCluster() throws Exception {
         TestDatabase.empty(dataSource);
         NodeRegistration node = new NodeRegistration(1, new UUID(1, 1), null, Map.of(), Duration.ofMinutes(5));
-        brokerEpoch = ((Registered) get(metadata.register(node))).brokerEpoch();
+        brokerEpoch = ((Registered) Wait.result(metadata.register(node))).brokerEpoch();
     }
 
     private static Set<Integer> lost(CompletionStage<KeptCommits> commit) throws Exception {
-        return get(commit).lostSlots();
-    }
-
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(2, TimeUnit.MINUTES);
+        return Wait.result(commit).lostSlots();
     }
 
     private Map<Integer, Long> acquire() throws Exception {
-        return SlotGrant.epochs(get(groups.takeSlots(1, brokerEpoch, PostgresGroupViewsTest.epochs(groups), true)));
+        return SlotGrant.epochs(
+                Wait.result(groups.takeSlots(1, brokerEpoch, PostgresGroupViewsTest.epochs(groups), true)));
     }
 
     private UUID topic(String name) throws Exception {
         UUID id = UUID.randomUUID();
-        get(metadata.createTopics(List.of(new NewTopic(id, name, false, List.of(List.of(1)), Map.of()))));
+        Wait.result(metadata.createTopics(List.of(new NewTopic(id, name, false, List.of(List.of(1)), Map.of()))));
         return id;
     }
 
@@ -99,18 +96,18 @@ class PostgresGroupBehaviourTest {
     }
 
     private List<Long> offsetsOf(String group) throws Exception {
-        return get(groups.fetchOffsets(List.of(new OffsetQuery(group, null)))).get(0).stream()
+        return Wait.result(groups.fetchOffsets(List.of(new OffsetQuery(group, null)))).get(0).stream()
                 .map(CommittedOffset::offset)
                 .toList();
     }
 
     /** Until so many of the store's statements wait for a lock. */
-    private void awaitWaiting(int statements) throws SQLException {
-        String waiting = "SELECT count(*) FROM pg_stat_activity, pg_sleep(0.01)"
+    private void awaitWaiting(int statements) {
+        String waiting = "SELECT count(*) FROM pg_stat_activity"
                 + " WHERE application_name = 'rowlock-coordinator' AND wait_event_type = 'Lock'";
-        while (Integer.parseInt(TestDatabase.ask(dataSource, waiting)) < statements) {
-            assertThat(Thread.currentThread().isInterrupted()).isFalse();
-        }
+        Wait.until(
+                statements + " statements wait for a lock",
+                () -> Integer.parseInt(TestDatabase.ask(dataSource, waiting)) >= statements);
     }
 
     // Fencing
@@ -119,7 +116,7 @@ class PostgresGroupBehaviourTest {
     void whoTakesASlotWaitsForTheWriteThatIsUnderWay() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
-        get(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1))));
         try (Connection blocker = dataSource.getConnection();
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
@@ -130,7 +127,7 @@ class PostgresGroupBehaviourTest {
             awaitWaiting(2);
             blocker.rollback();
             assertThat(lost(write)).isEmpty();
-            assertThat(get(taken)).hasSize(GroupSlots.COUNT);
+            assertThat(Wait.result(taken)).hasSize(GroupSlots.COUNT);
         }
         assertThat(offsetsOf("g")).containsExactly(2L);
     }
@@ -139,7 +136,7 @@ class PostgresGroupBehaviourTest {
     void aWriteThatComesAfterTheTakeoverIsVoid() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
-        get(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("h", topic, 0, 1))));
+        Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("h", topic, 0, 1))));
         Map<Integer, Long> slotOfG = Map.of(GroupSlots.of("g"), held.getOrDefault(GroupSlots.of("g"), 0L));
         try (Connection taker = dataSource.getConnection();
                 Statement statement = taker.createStatement()) {
@@ -156,7 +153,7 @@ class PostgresGroupBehaviourTest {
             awaitWaiting(3);
             taker.commit();
             for (CompletionStage<Set<Integer>> one : late) {
-                assertThat(get(one)).isEqualTo(slotOfG.keySet());
+                assertThat(Wait.result(one)).isEqualTo(slotOfG.keySet());
             }
         }
         assertThat(offsetsOf("g")).containsExactly(1L);
@@ -167,14 +164,15 @@ class PostgresGroupBehaviourTest {
     void aLookForExpiredOffsetsPassesByACommitThatIsUnderWay() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
-        get(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", topic, 1, 1))));
+        Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", topic, 1, 1))));
         TestDatabase.ageGroups(dataSource, Duration.ofDays(1));
         try (Connection committer = dataSource.getConnection();
                 Statement statement = committer.createStatement()) {
             committer.setAutoCommit(false);
             statement.execute("UPDATE rowlock.committed_offset SET committed_offset = 2,"
                     + " committed_at = clock_timestamp() WHERE partition_index = 0");
-            assertThat(get(groups.expireOffsets(held, Duration.ofDays(1)))).isEmpty();
+            assertThat(Wait.result(groups.expireOffsets(held, Duration.ofDays(1))))
+                    .isEmpty();
             committer.commit();
         }
         assertThat(offsetsOf("g")).containsExactly(2L);
@@ -184,7 +182,7 @@ class PostgresGroupBehaviourTest {
     void aGroupIsNotForgottenBetweenACommitsBeginningAndItsEnd() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
-        get(groups.writeGroups(held, List.of(GroupSnapshot.empty("g"))));
+        Wait.result(groups.writeGroups(held, List.of(GroupSnapshot.empty("g"))));
         try (Connection committer = dataSource.getConnection();
                 Statement statement = committer.createStatement()) {
             committer.setAutoCommit(false);
@@ -195,7 +193,7 @@ class PostgresGroupBehaviourTest {
             statement.execute("INSERT INTO rowlock.committed_offset VALUES ('g', '" + topic
                     + "', 0, 1, -1, '', clock_timestamp())");
             committer.commit();
-            assertThat(get(expiry)).isEmpty();
+            assertThat(Wait.result(expiry)).isEmpty();
         }
         assertThat(offsetsOf("g")).containsExactly(1L);
     }
@@ -207,7 +205,7 @@ class PostgresGroupBehaviourTest {
         UUID gone = topic("gone");
         UUID stays = topic("stays");
         Map<Integer, Long> held = acquire();
-        get(groups.writeGroups(held, List.of(GroupSnapshot.empty("one"), GroupSnapshot.empty("many"))));
+        Wait.result(groups.writeGroups(held, List.of(GroupSnapshot.empty("one"), GroupSnapshot.empty("many"))));
         Map<Integer, Long> slotOfOne = Map.of(GroupSlots.of("one"), held.getOrDefault(GroupSlots.of("one"), 0L));
         try (Connection deleter = dataSource.getConnection();
                 Statement statement = deleter.createStatement()) {
@@ -218,8 +216,8 @@ class PostgresGroupBehaviourTest {
                     held, List.of(commit("many", gone, 0, 1), commit("many", stays, 0, 2), commit("new", stays, 0, 3)));
             awaitWaiting(2);
             deleter.commit();
-            assertThat(get(one)).isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
-            assertThat(get(many)).isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
+            assertThat(Wait.result(one)).isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
+            assertThat(Wait.result(many)).isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
         }
         assertThat(offsetsOf("one")).isEmpty();
         assertThat(offsetsOf("many")).containsExactly(2L);
@@ -245,7 +243,7 @@ class PostgresGroupBehaviourTest {
     void aWriteWhoseConnectionBreaksIsNotRepeatedAndTheNextTakeoverSetsAllRight() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
-        get(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1))));
         try (Connection blocker = dataSource.getConnection();
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
@@ -254,7 +252,7 @@ class PostgresGroupBehaviourTest {
             awaitWaiting(1);
             statement.execute("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
                     + " WHERE application_name = 'rowlock-coordinator'");
-            assertThatThrownBy(() -> get(write)).hasCauseInstanceOf(MetadataUnavailableException.class);
+            assertThatThrownBy(() -> Wait.result(write)).hasCauseInstanceOf(MetadataUnavailableException.class);
             blocker.rollback();
         }
         Map<Integer, Long> again = acquire();
@@ -274,7 +272,7 @@ class PostgresGroupBehaviourTest {
         List<GroupSnapshot> many = IntStream.range(0, 640)
                 .mapToObj(i -> GroupSnapshot.empty("g" + i))
                 .toList();
-        get(groups.writeGroups(held, many));
+        Wait.result(groups.writeGroups(held, many));
         TestDatabase.run(
                 dataSource,
                 "ALTER TABLE rowlock.consumer_group RENAME TO all_groups",
@@ -283,7 +281,7 @@ class PostgresGroupBehaviourTest {
         // As a node has it.
         onEachSession(coordinatorSource, "SET statement_timeout = '5s'");
         try {
-            assertThat(get(groups.loadGroups(held.keySet()))).hasSameElementsAs(many);
+            assertThat(Wait.result(groups.loadGroups(held.keySet()))).hasSameElementsAs(many);
         } finally {
             TestDatabase.disconnect(coordinatorSource);
             TestDatabase.run(
@@ -304,7 +302,7 @@ class PostgresGroupBehaviourTest {
             List<OffsetCommit> commits = IntStream.range(0, 64)
                     .mapToObj(i -> commit("group-" + i, topic, 0, offset))
                     .toList();
-            get(groups.commitOffsets(held, commits));
+            Wait.result(groups.commitOffsets(held, commits));
         }
         assertThat(Long.parseLong(ask("SELECT n_tup_upd" + OF_COMMITS)) - updates)
                 .isGreaterThanOrEqualTo(500 * 64);
@@ -320,22 +318,22 @@ class PostgresGroupBehaviourTest {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         // Statements are planned when they are first run, for a table that is still empty.
-        get(groups.fetchOffsets(List.of(new OffsetQuery("g1", null), new OffsetQuery("g2", Set.of(topic)))));
-        get(groups.commitOffsets(
+        Wait.result(groups.fetchOffsets(List.of(new OffsetQuery("g1", null), new OffsetQuery("g2", Set.of(topic)))));
+        Wait.result(groups.commitOffsets(
                 held,
                 IntStream.range(0, 10_000)
                         .mapToObj(i -> commit("g" + i % 1_000, topic, i / 1_000, 1))
                         .toList()));
         String scans = "SELECT seq_scan" + OF_COMMITS;
         String before = ask(scans);
-        get(groups.commitOffsets(held, List.of(commit("g1", topic, 0, 2))));
-        get(groups.commitOffsets(
+        Wait.result(groups.commitOffsets(held, List.of(commit("g1", topic, 0, 2))));
+        Wait.result(groups.commitOffsets(
                 Map.of(GroupSlots.of("g1"), held.getOrDefault(GroupSlots.of("g1"), 0L)),
                 List.of(commit("g1", topic, 0, 3))));
-        get(groups.commitOffsets(held, List.of(commit("not-yet-there", topic, 0, 3))));
-        get(groups.fetchOffsets(List.of(new OffsetQuery("g1", null), new OffsetQuery("g2", Set.of(topic)))));
-        get(groups.deleteOffsets(held, List.of(new OffsetKey("g1", topic, 0))));
-        get(groups.deleteGroups(held, Set.of("g2")));
+        Wait.result(groups.commitOffsets(held, List.of(commit("not-yet-there", topic, 0, 3))));
+        Wait.result(groups.fetchOffsets(List.of(new OffsetQuery("g1", null), new OffsetQuery("g2", Set.of(topic)))));
+        Wait.result(groups.deleteOffsets(held, List.of(new OffsetKey("g1", topic, 0))));
+        Wait.result(groups.deleteGroups(held, Set.of("g2")));
         assertThat(ask(scans)).isEqualTo(before);
     }
 
@@ -368,10 +366,10 @@ class PostgresGroupBehaviourTest {
     @Test
     void aMemberThatStaysAsItIsIsNotWrittenAgain() throws Exception {
         Map<Integer, Long> held = acquire();
-        get(groups.writeGroups(held, List.of(group(1, member("a"), member("b")))));
+        Wait.result(groups.writeGroups(held, List.of(group(1, member("a"), member("b")))));
         String version = "SELECT xmin FROM rowlock.group_member WHERE member_id = 'a'";
         String before = TestDatabase.ask(dataSource, version);
-        get(groups.writeGroups(held, List.of(group(2, member("a"), member("c")))));
+        Wait.result(groups.writeGroups(held, List.of(group(2, member("a"), member("c")))));
         assertThat(TestDatabase.ask(dataSource, version)).isEqualTo(before);
         assertThat(TestDatabase.ask(
                         dataSource, "SELECT string_agg(member_id, ' ' ORDER BY place) FROM rowlock.group_member"))

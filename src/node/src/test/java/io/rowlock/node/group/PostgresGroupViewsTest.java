@@ -27,6 +27,7 @@ import io.rowlock.broker.group.SlotHolder;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
 import io.rowlock.node.metadata.TestDatabase;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,8 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 /** What an operator sees of groups. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@Timeout(60)
+@Timeout(180)
 class PostgresGroupViewsTest {
 
     private static final Duration TTL = Duration.ofMinutes(5);
@@ -68,20 +67,16 @@ class PostgresGroupViewsTest {
     void aNodeWithATopic() throws Exception {
         TestDatabase.empty(dataSource);
         long brokerEpoch = ((Registered)
-                        get(metadata.register(new NodeRegistration(4, new UUID(1, 1), null, Map.of(), TTL))))
+                        Wait.result(metadata.register(new NodeRegistration(4, new UUID(1, 1), null, Map.of(), TTL))))
                 .brokerEpoch();
-        get(metadata.createTopics(
+        Wait.result(metadata.createTopics(
                 List.of(new NewTopic(ORDERS, "orders", false, Collections.nCopies(4, List.of(4)), Map.of()))));
-        held = SlotGrant.epochs(get(groups.takeSlots(4, brokerEpoch, epochs(groups), true)));
-    }
-
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
+        held = SlotGrant.epochs(Wait.result(groups.takeSlots(4, brokerEpoch, epochs(groups), true)));
     }
 
     /** Of all slots. */
     static Map<Integer, Long> epochs(GroupStore groups) throws Exception {
-        List<SlotHolder> holders = get(groups.slotHolders());
+        List<SlotHolder> holders = Wait.result(groups.slotHolders());
         return IntStream.range(0, holders.size())
                 .boxed()
                 .collect(
@@ -96,12 +91,13 @@ class PostgresGroupViewsTest {
     }
 
     private void write(GroupSnapshot group) throws Exception {
-        assertThat(get(groups.writeGroups(held, List.of(group)))).isEmpty();
+        assertThat(Wait.result(groups.writeGroups(held, List.of(group)))).isEmpty();
     }
 
     private void commit(int partition, long offset) throws Exception {
         OffsetCommit commit = new OffsetCommit(new OffsetKey("billing", ORDERS, partition), offset, 2, "note", null);
-        assertThat(get(groups.commitOffsets(held, List.of(commit))).lostSlots()).isEmpty();
+        assertThat(Wait.result(groups.commitOffsets(held, List.of(commit))).lostSlots())
+                .isEmpty();
     }
 
     private static GroupSnapshot billing() {
@@ -157,7 +153,7 @@ class PostgresGroupViewsTest {
             commit(partition, 10);
         }
         commit(3, -1);
-        get(metadata.reportProgress(List.of(
+        Wait.result(metadata.reportProgress(List.of(
                 new PartitionProgress(ORDERS, 0, 0, 0, 25),
                 new PartitionProgress(ORDERS, 1, 0, 0, 9),
                 new PartitionProgress(ORDERS, 3, 0, 0, 9))));

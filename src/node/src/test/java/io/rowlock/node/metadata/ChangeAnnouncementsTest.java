@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.MetadataStore;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** A node that does not poll within a test's time, and so knows of another's changes only what PostgreSQL announces. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@Timeout(120)
+@Timeout(180)
 class ChangeAnnouncementsTest {
 
     private static final String LISTENERS =
@@ -58,9 +59,7 @@ class ChangeAnnouncementsTest {
         other.allocateProducerIds(1).toCompletableFuture().get();
         metadata.start();
         // The first poll is over then, so that whatever is heard next proves a connection that listens.
-        while (metadata.image() == MetadataImage.EMPTY) {
-            Thread.sleep(1);
-        }
+        Wait.until("the first poll is done", () -> metadata.image() != MetadataImage.EMPTY);
         announcements.start();
         changeAndHear();
     }
@@ -93,18 +92,15 @@ class ChangeAnnouncementsTest {
     @Test
     void noConnectionIsLeftBehind() throws Exception {
         announcements.close();
-        while (number("SELECT count(*)" + LISTENERS) > 0) {
-            Thread.sleep(10);
-        }
+        Wait.until("no connection listens", () -> number("SELECT count(*)" + LISTENERS) == 0);
     }
 
     private void changeAndHear() throws Exception {
         other.allocateProducerIds(1).toCompletableFuture().get();
         long version = number("SELECT metadata_version FROM rowlock.cluster");
         // Not awaitVersion, which would ask by itself.
-        while (metadata.image().version() < version) {
-            Thread.sleep(1);
-        }
+        Wait.until(
+                "version " + version + " is announced", () -> metadata.image().version() >= version);
     }
 
     private long number(String query) throws SQLException {

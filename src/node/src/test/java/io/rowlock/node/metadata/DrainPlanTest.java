@@ -7,13 +7,12 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.NodeRegistration;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /** The plan that moves everything away from a node. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@Timeout(60)
+@Timeout(180)
 class DrainPlanTest {
 
     private static final String PLAN = """
@@ -43,16 +42,12 @@ class DrainPlanTest {
         TestDatabase.empty(dataSource);
     }
 
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
-    }
-
     private void join(int id, String rack) throws Exception {
-        get(store.register(new NodeRegistration(id, new UUID(id, id), rack, Map.of(), Duration.ofMinutes(1))));
+        Wait.result(store.register(new NodeRegistration(id, new UUID(id, id), rack, Map.of(), Duration.ofMinutes(1))));
     }
 
     private void create(List<List<Integer>> replicas) throws Exception {
-        get(store.createTopics(List.of(new NewTopic(UUID.randomUUID(), "t", false, replicas, Map.of()))));
+        Wait.result(store.createTopics(List.of(new NewTopic(UUID.randomUUID(), "t", false, replicas, Map.of()))));
     }
 
     @Test

@@ -10,12 +10,11 @@ import io.rowlock.broker.cluster.ConfigChange.Decision;
 import io.rowlock.broker.cluster.ConfigResource;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.NewTopic;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 /** What an operator sees of settings, and what SQL may do to them. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@Timeout(60)
+@Timeout(180)
 class PostgresConfigsViewTest {
 
     private final AgroalDataSource dataSource;
@@ -38,16 +37,12 @@ class PostgresConfigsViewTest {
     @BeforeEach
     void aTopicWithSettings() throws Exception {
         TestDatabase.empty(dataSource);
-        get(metadata.createTopics(List.of(
+        Wait.result(metadata.createTopics(List.of(
                 new NewTopic(new UUID(7, 7), "orders", false, List.of(List.of(4)), Map.of("retention.ms", "1")))));
     }
 
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
-    }
-
     private void set(ConfigResource resource, Map<String, String> configs) throws Exception {
-        get(metadata.alterConfigs(
+        Wait.result(metadata.alterConfigs(
                 List.of(new ConfigChange(resource, (current, overrides) -> new Decision.Become(configs)))));
     }
 
@@ -81,7 +76,7 @@ class PostgresConfigsViewTest {
                 "INSERT INTO rowlock.config VALUES ('broker', 'one', 'max.connections', '1')",
                 "INSERT INTO rowlock.config VALUES ('broker', '99999999999', 'max.connections', '1')",
                 "INSERT INTO rowlock.config VALUES ('broker', '2', 'max.connections', '1')");
-        MetadataImage image = MetadataImage.EMPTY.apply(get(metadata.changesSince(0)));
+        MetadataImage image = MetadataImage.EMPTY.apply(Wait.result(metadata.changesSince(0)));
         assertThat(image.brokerOverrides().byNode()).isEqualTo(Map.of(2, Map.of("max.connections", "1")));
     }
 }

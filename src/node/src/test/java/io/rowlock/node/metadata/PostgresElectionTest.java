@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.NodeRegistration;
 import io.rowlock.broker.cluster.NodeState;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,8 +27,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,13 +57,9 @@ class PostgresElectionTest {
         join(3);
     }
 
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(5, TimeUnit.MINUTES);
-    }
-
     private void join(int id) throws Exception {
-        Registered registered =
-                (Registered) get(store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL)));
+        Registered registered = (Registered)
+                Wait.result(store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL)));
         epochs.put(id, registered.brokerEpoch());
     }
 
@@ -73,7 +68,7 @@ class PostgresElectionTest {
     }
 
     private LeaseRenewal renew(int id) throws Exception {
-        return get(store.renewLease(id, epoch(id), TTL));
+        return Wait.result(store.renewLease(id, epoch(id), TTL));
     }
 
     private void outlive(int... ids) throws Exception {
@@ -86,7 +81,7 @@ class PostgresElectionTest {
     }
 
     private Set<Integer> depose(int by) throws Exception {
-        return get(store.deposeLapsed(by, epoch(by)));
+        return Wait.result(store.deposeLapsed(by, epoch(by)));
     }
 
     private List<NewTopic> topics(int count, int partitions, List<Integer> replicas) {
@@ -99,7 +94,7 @@ class PostgresElectionTest {
     }
 
     private MetadataImage image() throws Exception {
-        return MetadataImage.EMPTY.apply(get(store.changesSince(0)));
+        return MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0)));
     }
 
     /** A connection that holds what {@code sql} locks until it is rolled back. */
@@ -122,19 +117,19 @@ class PostgresElectionTest {
     void whileAllIsWellElectionsOnlyLook() throws Exception {
         Connection holder = holding("SELECT 1 FROM rowlock.cluster FOR UPDATE");
         assertThat(depose(1)).isEmpty();
-        assertThat(get(store.testifyRefused(2, epoch(2), 1, epoch(1)))).isFalse();
+        assertThat(Wait.result(store.testifyRefused(2, epoch(2), 1, epoch(1)))).isFalse();
         commit(holder);
     }
 
     @Test
     void aRenewalUnderWayWins() throws Exception {
-        get(store.createTopics(topics(1, 1, List.of(1, 2))));
+        Wait.result(store.createTopics(topics(1, 1, List.of(1, 2))));
         outlive(2, 3);
-        get(store.testifyRefused(2, epoch(2), 1, epoch(1)));
+        Wait.result(store.testifyRefused(2, epoch(2), 1, epoch(1)));
         Connection renewal = holding("UPDATE rowlock.node_lease SET renewed_at = clock_timestamp(),"
                 + " lease_until = clock_timestamp() + interval '1 minute' WHERE node_id = 1");
         assertThat(depose(2)).isEmpty();
-        assertThat(get(store.testifyRefused(3, epoch(3), 1, epoch(1)))).isFalse();
+        assertThat(Wait.result(store.testifyRefused(3, epoch(3), 1, epoch(1)))).isFalse();
         commit(renewal);
         assertThat(depose(2)).isEmpty();
         assertThat(image().nodes()).allMatch(node -> node.state() == NodeState.ACTIVE);
@@ -152,8 +147,8 @@ class PostgresElectionTest {
                 store.renewLease(1, epoch(1), TTL).toCompletableFuture();
         awaitWaiting(2);
         commit(holder);
-        assertThat(get(election)).containsExactly(1);
-        assertThat(get(renewal)).isEqualTo(LeaseRenewal.FENCED);
+        assertThat(Wait.result(election)).containsExactly(1);
+        assertThat(Wait.result(renewal)).isEqualTo(LeaseRenewal.FENCED);
     }
 
     /** As where a server takes over whose clock is behind: nobody is taken for dead by that, and who is dead not for longer. */
@@ -171,12 +166,12 @@ class PostgresElectionTest {
     }
 
     /** Until so many sessions wait for a lock. */
-    private void awaitWaiting(int sessions) throws Exception {
+    private void awaitWaiting(int sessions) {
         String waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND datname ="
                 + " current_database()";
-        while (Integer.parseInt(TestDatabase.ask(dataSource, waiting)) < sessions) {
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
+        Wait.until(
+                sessions + " sessions wait for a lock",
+                () -> Integer.parseInt(TestDatabase.ask(dataSource, waiting)) >= sessions);
     }
 
     @Test
@@ -184,7 +179,7 @@ class PostgresElectionTest {
         for (int id = 4; id <= 12; id++) {
             join(id);
         }
-        get(store.createTopics(topics(20, 5, List.of(1, 2, 3))));
+        Wait.result(store.createTopics(topics(20, 5, List.of(1, 2, 3))));
         outlive(2, 3, 4, 5, 6, 7, 8, 9, 10);
         List<CompletableFuture<Set<Integer>>> elections = new ArrayList<>();
         for (int id = 2; id <= 10; id++) {
@@ -192,7 +187,7 @@ class PostgresElectionTest {
         }
         List<Integer> deposed = new ArrayList<>();
         for (CompletableFuture<Set<Integer>> election : elections) {
-            deposed.addAll(get(election));
+            deposed.addAll(Wait.result(election));
         }
         assertThat(deposed).containsExactlyInAnyOrder(1, 11, 12);
         assertThat(TestDatabase.ask(
@@ -205,8 +200,8 @@ class PostgresElectionTest {
     @Test
     void twentyThousandLeadershipsMoveInOneStatement() throws Exception {
         // More topics than a change lists.
-        get(store.createTopics(topics(2_000, 5, List.of(1, 2, 3))));
-        get(store.createTopics(topics(2, 5_000, List.of(1, 3, 2))));
+        Wait.result(store.createTopics(topics(2_000, 5, List.of(1, 2, 3))));
+        Wait.result(store.createTopics(topics(2, 5_000, List.of(1, 3, 2))));
         MetadataImage before = image();
         TestDatabase.run(dataSource, "SELECT pg_stat_force_next_flush()", "VACUUM rowlock.topic_partition");
         // All that may have taken longer than a lease is held without a gap.
@@ -228,12 +223,10 @@ class PostgresElectionTest {
         TestDatabase.run(dataSource, "SELECT pg_stat_force_next_flush()");
         String hot = "SELECT n_tup_hot_upd >= 0.9 * n_tup_upd FROM pg_stat_user_tables WHERE relname ="
                 + " 'topic_partition'";
-        while (!"t".equals(TestDatabase.ask(dataSource, hot))) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
+        Wait.until("90% of the updates are heap-only", () -> "t".equals(TestDatabase.ask(dataSource, hot)));
         // And a follower is told what changed, not everything.
-        get(store.createTopics(topics(1, 1, List.of(2))));
-        MetadataDelta delta = get(store.changesSince(before.version()));
+        Wait.result(store.createTopics(topics(1, 1, List.of(2))));
+        MetadataDelta delta = Wait.result(store.changesSince(before.version()));
         assertThat(delta.complete()).isFalse();
         assertThat(delta.topics()).hasSize(1);
         assertThat(delta.partitions()).hasSize(2_002);
@@ -243,8 +236,8 @@ class PostgresElectionTest {
 
     @Test
     void operatorsSeeWhoWasDeposedAndWhatWaits() throws Exception {
-        get(store.createTopics(topics(1, 1, List.of(1, 2))));
-        get(store.createTopics(topics(1, 1, List.of(1))));
+        Wait.result(store.createTopics(topics(1, 1, List.of(1, 2))));
+        Wait.result(store.createTopics(topics(1, 1, List.of(1))));
         outlive(2, 3);
         depose(3);
         assertThat(TestDatabase.ask(dataSource, "SELECT state || ' ' || alive FROM rowlock.v_leases WHERE node_id = 1"))
@@ -264,13 +257,13 @@ class PostgresElectionTest {
                                 + " preferred_by || '/' || replicas || '/' || in_sync, ' ' ORDER BY node_id) FROM"
                                 + " rowlock.v_leaders"))
                 .isEqualTo("1:0/0/2/2/1 2:1/0/0/1/1 3:0/0/0/0/0");
-        get(store.testifyRefused(1, epoch(1), 2, epoch(2)));
+        Wait.result(store.testifyRefused(1, epoch(1), 2, epoch(2)));
         join(1);
-        get(store.testifyRefused(1, epoch(1), 2, epoch(2)));
-        get(store.testifyRefused(3, epoch(3), 2, epoch(2)));
+        Wait.result(store.testifyRefused(1, epoch(1), 2, epoch(2)));
+        Wait.result(store.testifyRefused(3, epoch(3), 2, epoch(2)));
         assertThat(TestDatabase.ask(dataSource, "SELECT cause || ' ' || deposed_by FROM rowlock.v_depositions"))
                 .isEqualTo("REFUSED 3");
-        get(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL, true)));
+        Wait.result(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL, true)));
         assertThat(TestDatabase.ask(
                         dataSource,
                         "SELECT waits_for::text || ' ' || last_in_sync FROM rowlock.v_leaderless WHERE last_in_sync IS"

@@ -20,6 +20,7 @@ import io.rowlock.broker.cluster.PartitionId;
 import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
 import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,8 +32,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -74,10 +74,6 @@ class PostgresLeadershipRaceTest {
         this.second = new PostgresMetadataStore(dataSource, leaseSource, administration);
     }
 
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
-    }
-
     @Test
     void everyImageHoldsAndNobodyWaitsForEver() throws Exception {
         TestDatabase.empty(dataSource);
@@ -108,8 +104,9 @@ class PostgresLeadershipRaceTest {
             threads.awaitTermination(30, TimeUnit.SECONDS);
         }
         assertThat(followed.topics())
-                .containsExactlyInAnyOrderElementsOf(
-                        MetadataImage.EMPTY.apply(get(store.changesSince(0))).topics());
+                .containsExactlyInAnyOrderElementsOf(MetadataImage.EMPTY
+                        .apply(Wait.result(store.changesSince(0)))
+                        .topics());
         assertThat(elections.get()).isPositive();
         assertThat(TestDatabase.ask(dataSource, deadlocks)).isEqualTo(before);
     }
@@ -121,7 +118,7 @@ class PostgresLeadershipRaceTest {
         boolean last;
         do {
             last = over.get();
-            image = image.apply(get(store.changesSince(image.version())));
+            image = image.apply(Wait.result(store.changesSince(image.version())));
             invariants.check(image);
             // Nobody loses data here.
             assertThat(image.topics())
@@ -151,7 +148,7 @@ class PostgresLeadershipRaceTest {
                 if (renew() != LeaseRenewal.CONFIRMED) {
                     register();
                 }
-                image = image.apply(get(store.changesSince(image.version())));
+                image = image.apply(Wait.result(store.changesSince(image.version())));
                 step();
             }
         }
@@ -160,8 +157,8 @@ class PostgresLeadershipRaceTest {
         private LeaseRenewal renew() throws Exception {
             while (true) {
                 try {
-                    return get(store.renewLease(id, epoch, TTL));
-                } catch (ExecutionException e) {
+                    return Wait.result(store.renewLease(id, epoch, TTL));
+                } catch (CompletionException e) {
                     if (!(e.getCause() instanceof MetadataUnavailableException)) {
                         throw e;
                     }
@@ -170,7 +167,8 @@ class PostgresLeadershipRaceTest {
         }
 
         private void register() throws Exception {
-            epoch = ((Registered) get(store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL))))
+            epoch = ((Registered) Wait.result(
+                            store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL))))
                     .brokerEpoch();
             // Who has just registered deposes nobody.
             age("steady_since = steady_since - " + MICROS);
@@ -187,7 +185,7 @@ class PostgresLeadershipRaceTest {
         private void fallSilent() throws Exception {
             age("lease_until = lease_until - " + MICROS + ", renewed_at = renewed_at - " + MICROS);
             for (int i = 0; i < SILENT_LOOKS; i++) {
-                image = image.apply(get(store.changesSince(image.version())));
+                image = image.apply(Wait.result(store.changesSince(image.version())));
             }
             alter();
             if (renew() == LeaseRenewal.CONFIRMED) {
@@ -199,24 +197,25 @@ class PostgresLeadershipRaceTest {
             switch (random.nextInt(11)) {
                 case 0 -> register();
                 case 1 -> create();
-                case 2 -> get(store.elect(ElectionType.PREFERRED, partitions()));
+                case 2 -> Wait.result(store.elect(ElectionType.PREFERRED, partitions()));
                 case 3 -> {
-                    get(store.handOver(id, epoch));
-                    get(store.releaseLease(id, epoch));
+                    Wait.result(store.handOver(id, epoch));
+                    Wait.result(store.releaseLease(id, epoch));
                     register();
                 }
                 case 4 -> accuse();
                 case 5, 6, 7 -> alter();
                 case 8 -> fallSilent();
                 default ->
-                    elections.addAndGet(get(store.deposeLapsed(id, epoch)).size());
+                    elections.addAndGet(
+                            Wait.result(store.deposeLapsed(id, epoch)).size());
             }
         }
 
         private void accuse() throws Exception {
             NodeInfo other = image.node(1 + random.nextInt(NODES));
             if (other != null) {
-                get(store.testifyRefused(id, epoch, other.id(), other.brokerEpoch()));
+                Wait.result(store.testifyRefused(id, epoch, other.id(), other.brokerEpoch()));
             }
         }
 
@@ -226,7 +225,7 @@ class PostgresLeadershipRaceTest {
             Collections.shuffle(replicas, random);
             List<Integer> chosen = replicas.subList(0, Math.min(3, replicas.size()));
             UUID topic = UUID.randomUUID();
-            get(store.createTopics(
+            Wait.result(store.createTopics(
                     List.of(new NewTopic(topic, "t" + topic, false, List.of(chosen, chosen), Map.of()))));
         }
 
@@ -250,7 +249,7 @@ class PostgresLeadershipRaceTest {
                     }
                 }
             }
-            get(store.alterInSync(id, epoch, changes));
+            Wait.result(store.alterInSync(id, epoch, changes));
         }
 
         private List<Member> members(PartitionInfo p) {

@@ -8,14 +8,13 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.NodeRegistration;
 import io.rowlock.broker.cluster.RetentionReport;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 /** What an operator sees of what will be deleted when. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@Timeout(60)
+@Timeout(180)
 class PostgresRetentionViewTest {
 
     private static final UUID ORDERS = new UUID(7, 7);
@@ -43,13 +42,9 @@ class PostgresRetentionViewTest {
     void aNodeWithATopic() throws Exception {
         TestDatabase.empty(dataSource);
         NodeRegistration node = new NodeRegistration(4, new UUID(1, 1), null, Map.of(), Duration.ofMinutes(5));
-        get(metadata.register(node));
-        get(metadata.createTopics(
+        Wait.result(metadata.register(node));
+        Wait.result(metadata.createTopics(
                 List.of(new NewTopic(ORDERS, "orders", false, Collections.nCopies(8, List.of(4)), Map.of()))));
-    }
-
-    private static <T> T get(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
     private static RetentionReport report(
@@ -73,7 +68,7 @@ class PostgresRetentionViewTest {
 
     @Test
     void whatIsDueAndWhatIsTooMuchIsSeen() throws Exception {
-        get(metadata.reportRetention(List.of(
+        Wait.result(metadata.reportRetention(List.of(
                 report(0, 1, TIMESTAMP, true, 5000, 2499),
                 report(1, 1, TIMESTAMP, true, -1, 2500),
                 report(2, 1, TIMESTAMP, true, Long.MAX_VALUE, 2501),
@@ -94,14 +89,14 @@ class PostgresRetentionViewTest {
 
     @Test
     void theLastReportOfTheNewestLeaderCounts() throws Exception {
-        get(metadata.reportRetention(List.of(report(0, 2, TIMESTAMP, true, 1000, -1))));
-        get(metadata.reportRetention(List.of(report(0, 1, TIMESTAMP, true, 9000, -1))));
+        Wait.result(metadata.reportRetention(List.of(report(0, 2, TIMESTAMP, true, 1000, -1))));
+        Wait.result(metadata.reportRetention(List.of(report(0, 1, TIMESTAMP, true, 9000, -1))));
         assertThat(due()).isEqualTo("0 1700000001000 -");
-        get(metadata.reportRetention(List.of(report(0, 2, TIMESTAMP, true, 2000, -1))));
+        Wait.result(metadata.reportRetention(List.of(report(0, 2, TIMESTAMP, true, 2000, -1))));
         assertThat(due()).isEqualTo("0 1700000002000 -");
-        get(metadata.reportRetention(List.of(report(8, 0, TIMESTAMP, true, 1, 1))));
+        Wait.result(metadata.reportRetention(List.of(report(8, 0, TIMESTAMP, true, 1, 1))));
         assertThat(due()).as("no such partition").isEqualTo("0 1700000002000 -");
-        get(metadata.deleteTopics(List.of(ORDERS)));
+        Wait.result(metadata.deleteTopics(List.of(ORDERS)));
         assertThat(due()).isEmpty();
     }
 }

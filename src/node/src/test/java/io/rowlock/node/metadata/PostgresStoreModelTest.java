@@ -6,6 +6,8 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.StoreModelCheck;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
 import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
+@BothTiers
 class PostgresStoreModelTest {
 
     private static final int STEPS = 250;
@@ -35,7 +38,7 @@ class PostgresStoreModelTest {
     @Timeout(3_600)
     void doesWhatTheOneInMemoryDoes() throws Exception {
         long first = Long.getLong("rowlock.store.seed", 0);
-        int histories = Integer.getInteger("rowlock.store.histories", 4);
+        int histories = Integer.getInteger("rowlock.store.histories", Tier.choose(4, 16));
         Map<String, Integer> happened = new TreeMap<>();
         for (long seed = first; seed < first + histories; seed++) {
             TestDatabase.empty(dataSource);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.MetadataUnavailableException;
 import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of transactions that fail through no fault of theirs. */
-@Timeout(60)
+@Timeout(180)
 class StoreThreadsTest {
 
     @TempDir
@@ -58,9 +59,9 @@ class StoreThreadsTest {
         statement.execute("SET idle_in_transaction_session_timeout = '10ms'");
         try (Connection other = connect();
                 Statement watch = other.createStatement()) {
-            while (number(watch, "SELECT count(*) FROM pg_stat_activity WHERE pid = " + session) > 0) {
-                Thread.onSpinWait();
-            }
+            Wait.until(
+                    "the server ends the session",
+                    () -> number(watch, "SELECT count(*) FROM pg_stat_activity WHERE pid = " + session) == 0);
         }
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.node.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,17 +141,19 @@ class EmbeddedPostgresTest {
         run("CREATE TABLE kept AS SELECT 42 AS answer");
         long first = postgres().pid();
         ProcessHandle.of(first).orElseThrow().destroyForcibly();
-        String answer = "";
-        for (int attempt = 0; answer.isEmpty() && attempt < 6_000; attempt++) {
-            TimeUnit.MILLISECONDS.sleep(50);
-            try {
-                answer = postgres().pid() == first ? "" : ask("SELECT answer FROM kept");
-            } catch (SQLException e) {
-                // Not back yet.
-                assertThat(e.getSQLState()).matches("08...|57P0.");
-            }
-        }
-        assertThat(answer).isEqualTo("42");
+        Wait.await("a new server responds")
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> {
+                    try {
+                        return postgres().pid() != first && ask("SELECT 1").equals("1");
+                    } catch (SQLException e) {
+                        // Not back yet.
+                        assertThat(e.getSQLState()).matches("08...|57P0.");
+                        return false;
+                    }
+                });
+        assertThat(ask("SELECT answer FROM kept")).isEqualTo("42");
         assertThat(postgres().pid()).isNotEqualTo(first);
     }
 
@@ -186,10 +188,10 @@ class EmbeddedPostgresTest {
             children.forEach(child -> signal(name, child));
         }
 
-        void awaitText(Path file, String text) throws Exception {
-            while (!Files.readString(file).contains(text)) {
-                TimeUnit.MILLISECONDS.sleep(5);
-            }
+        void awaitText(Path file, String text) {
+            Wait.await(file + " contains '" + text + "'")
+                    .atMost(LIMIT)
+                    .until(() -> Files.readString(file).contains(text));
         }
 
         @Override

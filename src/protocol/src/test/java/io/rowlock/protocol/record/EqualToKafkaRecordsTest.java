@@ -24,7 +24,7 @@ class EqualToKafkaRecordsTest {
 
     private static final long NO_LIMIT = Long.MAX_VALUE;
 
-    @Property(tries = 150, shrinking = ShrinkingMode.OFF)
+    @Property(seed = "1", tries = 150, shrinking = ShrinkingMode.OFF)
     void readsWhatKafkaWrites(@ForAll long seed, @ForAll CompressionType codec) throws InvalidRecordsException {
         Random random = new Random(seed);
         List<TestRecord> records = TestRecord.random(random, 1 + random.nextInt(40));
@@ -54,7 +54,7 @@ class EqualToKafkaRecordsTest {
         }
     }
 
-    @Property(tries = 150, shrinking = ShrinkingMode.OFF)
+    @Property(seed = "1", tries = 150, shrinking = ShrinkingMode.OFF)
     void writesWhatKafkaReads(@ForAll long seed, @ForAll CompressionType codec) throws InvalidRecordsException {
         Random random = new Random(seed);
         List<TestRecord> records = TestRecord.random(random, 1 + random.nextInt(40));
@@ -81,7 +81,7 @@ class EqualToKafkaRecordsTest {
         assertThat(read(new RecordBatch(built))).isEqualTo(records);
     }
 
-    @Property(tries = 50, shrinking = ShrinkingMode.OFF)
+    @Property(seed = "1", tries = 50, shrinking = ShrinkingMode.OFF)
     void rewritesHeadersAsKafkaDoes(@ForAll long seed, @ForAll boolean appendTime) {
         Random random = new Random(seed);
         List<TestRecord> records = TestRecord.random(random, 1 + random.nextInt(10));

@@ -20,7 +20,7 @@ class HostileRecordsTest {
 
     private static final long LIMIT = 1 << 20;
 
-    @Property(tries = 600, shrinking = ShrinkingMode.OFF)
+    @Property(seed = "1", tries = 600, shrinking = ShrinkingMode.OFF)
     void damagedRecordsAreReadOrRefused(@ForAll long seed, @ForAll CompressionType codec) {
         Random random = new Random(seed);
         RecordBatchBuilder builder = new RecordBatchBuilder(codec);

@@ -1,5 +1,6 @@
 package io.rowlock.systemtest.load;
 
+import io.rowlock.testkit.wait.Wait;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,15 +112,10 @@ public final class GroupCrowd implements AutoCloseable {
 
     /** Waits until every member has its assignment; fails as soon as one was refused or cut off. */
     public void awaitStable(Duration limit) {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (stable.get() < connections.size()) {
-            check();
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("after " + limit + " only " + stable.get() + " of " + connections.size()
-                        + " members are stable");
-            }
-            pause();
-        }
+        Wait.await("all members are stable")
+                .atMost(limit)
+                .failFast(this::check)
+                .until(stable::get, count -> count >= connections.size());
     }
 
     /** Throws what went wrong with a member so far, if anything did. */
@@ -127,15 +123,6 @@ public final class GroupCrowd implements AutoCloseable {
         Throwable found = failure.get();
         if (found != null) {
             throw new IllegalStateException("a member failed", found);
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(5);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         }
     }
 

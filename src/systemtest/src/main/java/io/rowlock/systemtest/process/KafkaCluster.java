@@ -1,5 +1,6 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.port.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

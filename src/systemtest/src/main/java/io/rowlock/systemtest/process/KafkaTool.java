@@ -1,11 +1,11 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,27 +30,22 @@ public final class KafkaTool {
 
     /** The command line of a tool, for who needs the running process. */
     public static List<String> command(String mainClass, List<String> arguments) {
-        return command(ProjectLayout.kafkaClassPath(), mainClass, arguments);
+        return command(TestServers.kafkaOptions(), ProjectLayout.kafkaClassPath(), mainClass, arguments);
     }
 
     /** The command line of a class of this module, with nothing but Kafka's own jars beside it, as an application of a user's. */
     public static List<String> application(Class<?> mainClass, List<String> arguments) {
         return command(
-                ProjectLayout.classesOf(mainClass) + File.pathSeparator + ProjectLayout.kafkaClassPath(),
+                TestServers.kafkaOptions(),
+                ProjectLayout.kafkaClassPath() + File.pathSeparator + ProjectLayout.classesOf(mainClass),
                 mainClass.getName(),
                 arguments);
     }
 
-    private static List<String> command(String classPath, String mainClass, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                "-cp",
-                classPath,
-                mainClass));
+    static List<String> command(List<String> jvmOptions, String classPath, String mainClass, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", classPath, mainClass));
         command.addAll(arguments);
         return command;
     }

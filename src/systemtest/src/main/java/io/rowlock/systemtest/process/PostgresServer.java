@@ -1,6 +1,7 @@
 package io.rowlock.systemtest.process;
 
 import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.testkit.wait.Wait;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +27,11 @@ public final class PostgresServer implements AutoCloseable {
 
     /** One that runs, with its data below {@code home}. */
     public static PostgresServer start(Path home) {
+        PostgresTemplate.copyInto(home);
         return new PostgresServer(home, running(home));
     }
 
-    private static EmbeddedPostgres running(Path home) {
+    static EmbeddedPostgres running(Path home) {
         EmbeddedPostgres server = EmbeddedPostgres.launch(home);
         try {
             server.awaitReady(START_LIMIT);
@@ -97,17 +99,10 @@ public final class PostgresServer implements AutoCloseable {
 
     /** After {@link #crash} there is none for a moment. */
     private ProcessHandle postmaster() {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (true) {
-            Optional<ProcessHandle> found = process().filter(ProcessHandle::isAlive);
-            if (found.isPresent()) {
-                return found.get();
-            }
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("PostgreSQL does not run below " + home);
-            }
-            ServerProcess.waitAMoment();
-        }
+        return Wait.await("PostgreSQL runs below " + home)
+                .atMost(START_LIMIT)
+                .until(() -> process().filter(ProcessHandle::isAlive), Optional::isPresent)
+                .orElseThrow();
     }
 
     /** The postmaster last: as long as it stands still, no other one that has ended goes away. */

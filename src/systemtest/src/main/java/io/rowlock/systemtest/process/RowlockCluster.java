@@ -1,5 +1,6 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.port.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,9 +37,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
             Path home, int size, List<String> jvmOptions, IntFunction<Map<String, String>> settings) {
         RowlockCluster cluster = new RowlockCluster(home);
         for (int id = 1; id <= size; id++) {
-            Map<String, String> all = new LinkedHashMap<>(settings.apply(id));
-            all.put("quarkus.datasource.jdbc.url", cluster.postgres.access().url());
-            cluster.add(id, jvmOptions, all);
+            cluster.add(id, jvmOptions, new LinkedHashMap<>(settings.apply(id)));
         }
         return cluster;
     }
@@ -59,7 +58,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     }
 
     private void link(int id, Map<String, String> settings) {
-        int peerPort = FreePorts.take(1).get(0);
+        int peerPort = FreePorts.take();
         TcpProxy toPostgres = new TcpProxy(postgres::port, port -> link(id, 0));
         TcpProxy toPeer = new TcpProxy(() -> peerPort, port -> link(whoConnects(port, id), id));
         proxies.add(toPostgres);
@@ -70,13 +69,9 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     }
 
     private void add(int id, List<String> jvmOptions, Map<String, String> settings) {
-        PostgresAccess access = postgres.access();
         settings.put("rowlock.node-id", Integer.toString(id));
-        // Where all nodes start at once, the first connection alone may take longer than the default.
-        settings.putIfAbsent("rowlock.database.start-timeout", "2m");
         settings.put("rowlock.rack", "rack-" + id);
-        settings.put("quarkus.datasource.username", access.user());
-        settings.put("quarkus.datasource.password", access.password());
+        postgres.access().nodeSettings().forEach(settings::putIfAbsent);
         nodes.add(RowlockProcess.in(home.resolve("node-" + id), jvmOptions, settings));
     }
 

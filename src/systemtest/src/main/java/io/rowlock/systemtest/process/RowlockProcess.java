@@ -1,5 +1,7 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +19,8 @@ import java.util.concurrent.TimeoutException;
 public final class RowlockProcess extends ServerProcess {
     private final List<String> jvmOptions;
     private final Map<String, String> settings;
+    private Path jar = ProjectLayout.nodeJar();
+    private boolean fromTemplate;
 
     private RowlockProcess(Path home, List<String> jvmOptions, Map<String, String> settings) {
         super(home);
@@ -40,14 +44,36 @@ public final class RowlockProcess extends ServerProcess {
         return new RowlockProcess(home, List.copyOf(jvmOptions), all);
     }
 
+    /** From its next start on, the node runs from this jar: for example that of an earlier release. */
+    public void useJar(Path jar) {
+        this.jar = jar;
+    }
+
+    /** Spares the first start the set-up of its embedded PostgreSQL. A data directory that the test chose is left alone. */
+    RowlockProcess withPostgresTemplate() {
+        fromTemplate = !settings.containsKey("quarkus.datasource.jdbc.url")
+                && dataDirectory().equals(home().resolve("data"));
+        return this;
+    }
+
+    @Override
+    protected void prepare() {
+        if (fromTemplate) {
+            PostgresTemplate.copyInto(dataDirectory());
+        }
+    }
+
     @Override
     protected List<String> command() {
         List<String> command = new ArrayList<>();
         command.add(java());
         command.addAll(jvmOptions);
+        if (!jar.equals(ProjectLayout.nodeJar())) {
+            command.removeIf(ClassArchives::isArchiveOption);
+        }
         settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.add("-jar");
-        command.add(ProjectLayout.nodeJar().toString());
+        command.add(jar.toString());
         return command;
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ServerProcess implements Brokers, AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
+    private static final Duration START_POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
-    /** How long what a killed server leaves behind, such as a child of its PostgreSQL, may still write. */
-    private static final Duration LAST_WRITES_LIMIT = Duration.ofSeconds(30);
+    /** Covers a large tree, and the retries while a killed server's children still write into it. */
+    private static final Duration DELETE_LIMIT = Duration.ofMinutes(10);
 
     private static final int TAIL_CHARS = 12_000;
 
@@ -85,25 +88,17 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
 
     /** Returns when a launched process serves; fails with its output if it ends or stays silent. */
     public final void awaitServing() {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!ApiVersionsProbe.isServed(clientPort())) {
-            if (!isAlive()) {
-                throw new IllegalStateException(
-                        "ended with exit code " + running().exitValue() + " instead of serving\n" + output());
-            }
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("does not serve after " + START_LIMIT + "\n" + output());
-            }
-            waitAMoment();
-        }
-    }
-
-    static void waitAMoment() {
         try {
-            Thread.sleep(20);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for a server", e);
+            Wait.await("the server serves or ends")
+                    .atMost(START_LIMIT)
+                    .pollInterval(START_POLL_INTERVAL)
+                    .until(() -> !isAlive() || ApiVersionsProbe.isServed(clientPort()));
+        } catch (ConditionTimeoutException e) {
+            throw new IllegalStateException("does not serve after " + START_LIMIT + "\n" + output(), e);
+        }
+        if (!isAlive()) {
+            throw new IllegalStateException(
+                    "ended with exit code " + running().exitValue() + " instead of serving\n" + output());
         }
     }
 
@@ -213,19 +208,20 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
 
     /** Removes a directory and all below it; a directory that is not there is fine. */
     public static void deleteTree(Path directory) {
-        long deadline = System.nanoTime() + LAST_WRITES_LIMIT.toNanos();
-        while (Files.exists(directory)) {
-            try (Stream<Path> all = Files.walk(directory)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(path);
-                }
-            } catch (IOException | UncheckedIOException e) {
-                if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException("cannot remove " + directory, e);
-                }
-                waitAMoment();
-            }
-        }
+        Wait.await(directory + " is removed")
+                .atMost(DELETE_LIMIT)
+                .ignoreExceptionsMatching(e -> e instanceof IOException || e instanceof UncheckedIOException)
+                .until(() -> {
+                    if (Files.exists(directory)) {
+                        try (Stream<Path> all = Files.walk(directory)) {
+                            for (Path path :
+                                    all.sorted(Comparator.reverseOrder()).toList()) {
+                                Files.deleteIfExists(path);
+                            }
+                        }
+                    }
+                    return !Files.exists(directory);
+                });
     }
 
     /** Copies a directory and all below it, with owners and permissions, to one that does not exist yet; its parents are made. */

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest.process;
 
 import io.rowlock.systemtest.process.Link.Way;
+import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,7 +30,7 @@ public final class TcpProxy implements AutoCloseable {
     private static final int CONNECT_LIMIT_MS = 1_000;
     private static final long PAUSE_NANOS = 10_000_000;
 
-    private final int port = FreePorts.take(1).get(0);
+    private final int port = FreePorts.take();
     private final IntSupplier target;
     private final IntFunction<Link> linkOf;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();

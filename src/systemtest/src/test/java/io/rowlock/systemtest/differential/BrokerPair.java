@@ -1,10 +1,9 @@
 package io.rowlock.systemtest.differential;
 
-import io.rowlock.systemtest.process.KafkaProcess;
-import io.rowlock.systemtest.process.ProjectLayout;
-import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
-import java.nio.file.Path;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,6 @@ final class BrokerPair implements AutoCloseable {
             "group.initial.rebalance.delay.ms", "0",
             "log.retention.check.interval.ms", "86400000",
             "log.cleaner.backoff.ms", "86400000");
-
-    private static final int TRIES = 400;
 
     private final List<ServerProcess> servers;
     private final Peer kafka;
@@ -37,10 +34,8 @@ final class BrokerPair implements AutoCloseable {
         Map<String, String> rowlockSettings = new LinkedHashMap<>();
         SETTINGS.forEach((name, value) -> rowlockSettings.put("rowlock.broker." + name, value));
         rowlockSettings.put("rowlock.log.durability", "async");
-        ServerProcess kafka =
-                KafkaProcess.in(home("kafka"), List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), kafkaSettings);
-        ServerProcess rowlock =
-                RowlockProcess.in(home("rowlock"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), rowlockSettings);
+        ServerProcess kafka = TestServers.kafka("differential-kafka", kafkaSettings);
+        ServerProcess rowlock = TestServers.node("differential-rowlock", rowlockSettings);
         BrokerPair pair = new BrokerPair(kafka, rowlock);
         try {
             kafka.launch();
@@ -52,12 +47,6 @@ final class BrokerPair implements AutoCloseable {
             pair.close();
             throw e;
         }
-    }
-
-    private static Path home(String name) {
-        Path home = ProjectLayout.workspace().resolve("differential-" + name);
-        ServerProcess.deleteTree(home);
-        return home;
     }
 
     Peer kafka() {
@@ -96,15 +85,11 @@ final class BrokerPair implements AutoCloseable {
     }
 
     private static void awaitSuccess(Peer peer, Request request) {
-        Object code = null;
-        for (int i = 0; i < TRIES; i++) {
-            code = peer.exchange(request).get("error_code");
-            if (code instanceof Short number && number == 0) {
-                return;
-            }
-            Settling.pause(50);
-        }
-        throw new IllegalStateException(request + " is still answered with error " + code);
+        Wait.await(request + " succeeds")
+                .pollInterval(Duration.ofMillis(50))
+                .until(
+                        () -> peer.exchange(request),
+                        response -> Short.valueOf((short) 0).equals(response.get("error_code")));
     }
 
     @Override

@@ -9,8 +9,6 @@ import java.util.TreeMap;
 
 /** Sends sequences to both brokers and compares the answers. Used by one thread. */
 final class DifferentialRun {
-    private static final int TRIES = 40;
-    private static final int PAUSE_MS = 25;
 
     private final Peer kafka;
     private final Peer rowlock;
@@ -114,17 +112,16 @@ final class DifferentialRun {
 
     private void compare(Request request) {
         compared.merge(request.api().name + " v" + request.version(), 1, Integer::sum);
-        List<Difference> differences = differences(request, kafka.receive(request), rowlock.receive(request));
-        // What only tells of a change may come to know of it a moment later.
-        for (int i = 0;
-                i < TRIES
-                        && request.isReadOnly()
-                        && !request.changesMetadata()
-                        && !unexplained(differences).isEmpty();
-                i++) {
-            Settling.pause(PAUSE_MS);
-            differences = differences(request, kafka.exchange(request), rowlock.exchange(request));
-        }
+        List<Difference> first = differences(request, kafka.receive(request), rowlock.receive(request));
+        // A read may not show the latest change yet.
+        boolean repeat = request.isReadOnly()
+                && !request.changesMetadata()
+                && !unexplained(first).isEmpty();
+        List<Difference> differences = repeat
+                ? Settling.settled(
+                        () -> differences(request, kafka.exchange(request), rowlock.exchange(request)),
+                        found -> unexplained(found).isEmpty())
+                : first;
         differences.forEach(each -> AcceptedDifference.explaining(each).ifPresent(reason -> {
             accepted.merge(reason, 1, Integer::sum);
             parted |= reason.leavesLogsDifferent();

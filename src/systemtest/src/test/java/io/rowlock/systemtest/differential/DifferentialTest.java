@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.rowlock.systemtest.differential.DifferentialRun.Finding;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,9 +20,10 @@ import org.junit.jupiter.api.Test;
  * {@code -Drowlock.systemtest.differential.seed=<n>} begins at another one than the first, and {@code -Drowlock.systemtest.differential.steps=<n>} makes
  * each longer.
  */
+@BothTiers
 class DifferentialTest {
     private static final long FIRST = Long.getLong("rowlock.systemtest.differential.seed", 1);
-    private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", 12);
+    private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", Tier.choose(4, 24));
     private static final int STEPS = Integer.getInteger("rowlock.systemtest.differential.steps", 60);
     private static final int SHRINKING_TRIES = 80;
 

@@ -1,11 +1,17 @@
 package io.rowlock.systemtest.differential;
 
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -22,9 +28,9 @@ final class Settling {
             "results[].configs[]");
 
     private static final int PARTITIONS_MAX = 6;
-    private static final int TRIES = 60;
-    private static final int PAUSE_MS = 10;
-    private static final int UNSEEN_MS = 100;
+    private static final Duration SETTLING_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration UNSEEN = Duration.ofMillis(100);
     private static final String ACTOR = "watch";
 
     private final Peer kafka;
@@ -35,23 +41,23 @@ final class Settling {
         this.rowlock = rowlock;
     }
 
-    static void pause(int milliseconds) {
-        try {
-            Thread.sleep(milliseconds);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for a broker", e);
-        }
+    /** Polls until the value is as expected. Returns the last value if it never is. */
+    static <T> T settled(Callable<T> poll, Predicate<T> expected) {
+        return poll(SETTLING_TIMEOUT, poll, expected);
+    }
+
+    private static <T> T poll(Duration timeout, Callable<T> poll, Predicate<T> expected) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        return Wait.await("a broker responds")
+                .until(poll, value -> expected.test(value) || System.nanoTime() - deadline > 0);
     }
 
     /** Until both brokers say the same of all topics, or will not: then a comparison shows it. */
     void await(Request change) {
-        for (int i = 0; i < TRIES && !(agree(metadata()) && agree(offsets()) && agree(configs())); i++) {
-            pause(PAUSE_MS);
-        }
+        settled(() -> agree(metadata()) && agree(offsets()) && agree(configs()), agreed -> agreed);
         if (change.api() == ApiKeys.ALTER_CONFIGS || change.api() == ApiKeys.INCREMENTAL_ALTER_CONFIGS) {
             // Kafka tells of settings a moment before its logs follow them, and nothing shows when they do.
-            pause(UNSEEN_MS);
+            LockSupport.parkNanos(UNSEEN.toNanos());
         }
     }
 
@@ -94,19 +100,15 @@ final class Settling {
 
     /** Whether both brokers have taken up a request that neither answers yet. */
     boolean isKeptWaiting(Request request) {
-        for (int i = 0; i < TRIES; i++) {
-            boolean answered = kafka.hasAnswered(request) || rowlock.hasAnswered(request);
-            if (answered) {
-                return false;
-            }
-            if (request.api() == ApiKeys.JOIN_GROUP
-                    && isRebalancing(kafka, request)
-                    && isRebalancing(rowlock, request)) {
-                return true;
-            }
-            pause(PAUSE_MS);
-        }
-        return true;
+        BooleanSupplier answered = () -> kafka.hasAnswered(request) || rowlock.hasAnswered(request);
+        poll(
+                RESPONSE_TIMEOUT,
+                () -> answered.getAsBoolean()
+                        || (request.api() == ApiKeys.JOIN_GROUP
+                                && isRebalancing(kafka, request)
+                                && isRebalancing(rowlock, request)),
+                done -> done);
+        return !answered.getAsBoolean();
     }
 
     private static boolean isRebalancing(Peer peer, Request join) {
@@ -118,11 +120,8 @@ final class Settling {
 
     /** Removes all topics from both brokers. */
     void clear() {
-        Stream.of(kafka, rowlock).forEach(peer -> {
-            for (int i = 0; i < TRIES && !delete(peer, topics(peer)); i++) {
-                pause(PAUSE_MS);
-            }
-        });
+        Stream.of(kafka, rowlock)
+                .forEach(peer -> Wait.until("all topics are deleted", () -> delete(peer, topics(peer))));
     }
 
     private static boolean delete(Peer peer, List<Object> names) {

@@ -1,5 +1,6 @@
 package io.rowlock.testkit.docker;
 
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,8 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A Docker engine of the tests' own, whose images nobody else sees and which leaves the machine's network alone. It takes root and
@@ -74,14 +75,16 @@ public final class DockerEngine implements AutoCloseable {
 
     /** Whether it answers, once that or the opposite is certain. */
     private boolean settles() {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (daemon.isAlive() && System.nanoTime() < deadline) {
-            if (Program.run(command("version")).exitCode() == 0) {
-                return daemon.isAlive();
-            }
-            LockSupport.parkNanos(PAUSE.toNanos());
+        try {
+            Wait.await("the Docker engine responds or exits")
+                    .atMost(START_LIMIT)
+                    .pollInterval(PAUSE)
+                    .until(() ->
+                            !daemon.isAlive() || Program.run(command("version")).exitCode() == 0);
+            return daemon.isAlive();
+        } catch (ConditionTimeoutException e) {
+            return false;
         }
-        return false;
     }
 
     private String said() {

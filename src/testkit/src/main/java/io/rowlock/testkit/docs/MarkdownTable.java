@@ -1,4 +1,4 @@
-package io.rowlock.systemtest.docs;
+package io.rowlock.testkit.docs;
 
 /** Rows of a table in Markdown. */
 public final class MarkdownTable {

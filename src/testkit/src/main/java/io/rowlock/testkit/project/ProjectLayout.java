@@ -1,4 +1,4 @@
-package io.rowlock.systemtest.process;
+package io.rowlock.testkit.project;
 
 import java.io.File;
 import java.net.URISyntaxException;
@@ -41,13 +41,18 @@ public final class ProjectLayout {
         return built(root().resolve("src/kafka-peer/target/libs"));
     }
 
-    /** The same, jar by jar. */
+    /** The {@code plugin.path} of Kafka Connect workers. */
+    public static Path connectPlugins() {
+        return built(root().resolve("src/kafka-peer/target/connect-plugins"));
+    }
+
+    /** The jars of {@link #kafkaClassPath}. */
     public static List<File> kafkaJars() {
         return List.of(Objects.requireNonNull(kafkaLibraries().toFile().listFiles()));
     }
 
     /** Where the build put a class: a directory or a jar. */
-    static Path classesOf(Class<?> type) {
+    public static Path classesOf(Class<?> type) {
         try {
             return Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -63,8 +68,7 @@ public final class ProjectLayout {
 
     private static Path built(Path path) {
         if (!Files.exists(path)) {
-            throw new IllegalStateException(
-                    path + " is missing: build the whole house first with 'mvn verify -DskipTests'");
+            throw new IllegalStateException(path + " is missing: build it first with 'mvn -Dquickly package'");
         }
         return path;
     }

@@ -1,5 +1,5 @@
 /** Pages of the documentation that are held to what the tests find. */
 @NullMarked
-package io.rowlock.systemtest.docs;
+package io.rowlock.testkit.docs;
 
 import org.jspecify.annotations.NullMarked;

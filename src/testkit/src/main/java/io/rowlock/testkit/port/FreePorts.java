@@ -1,9 +1,12 @@
-package io.rowlock.systemtest.process;
+package io.rowlock.testkit.port;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ports that nobody listens on at the moment of asking. Not those that the operating system gives out itself: between asking
- * and listening one of thousands of outgoing connections could get them.
+ * and listening one of thousands of outgoing connections could get them. A JVM reserves each port that it takes against the
+ * user's other test JVMs, by locking one byte of a shared file until it exits.
  */
 public final class FreePorts {
     private static final int FIRST = 10_000;
@@ -25,7 +29,23 @@ public final class FreePorts {
     /** All that were chosen: whose they are may not listen yet, or not at the moment. */
     private static final Set<Integer> CHOSEN = ConcurrentHashMap.newKeySet();
 
+    private static final FileChannel RESERVATIONS = openReservations();
+
     private FreePorts() {}
+
+    private static FileChannel openReservations() {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "rowlock-ports-" + System.getProperty("user.name"));
+        try {
+            return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot open " + file, e);
+        }
+    }
+
+    /** One free port. */
+    public static int take() {
+        return take(1).get(0);
+    }
 
     /** {@code count} different free ports, none of which this JVM has been given before. */
     public static List<Integer> take(int count) {
@@ -46,10 +66,10 @@ public final class FreePorts {
         }
     }
 
-    /** Null if the port is taken, on whatever address. */
+    /** Null if another JVM has reserved the port, or if it is in use on any address. */
     private static @Nullable ServerSocket hold(int port) {
         try {
-            return new ServerSocket(port, 1);
+            return RESERVATIONS.tryLock(port, 1, false) == null ? null : new ServerSocket(port, 1);
         } catch (BindException taken) {
             return null;
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.rowlock.systemtest.docs;
+package io.rowlock.testkit.docs;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

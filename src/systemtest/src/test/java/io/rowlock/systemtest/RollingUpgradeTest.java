@@ -1,0 +1,87 @@
+package io.rowlock.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.release.ReleasedNode;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.LongTier;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Three nodes of the release are upgraded one at a time while producers and a group use them. No client operation fails, and the
+ * history checker finds no lost, duplicated or reordered record and no commit that went back.
+ */
+@LongTier
+class RollingUpgradeTest {
+    private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));
+    private static final Map<String, String> TOPIC_SETTINGS = Map.of("min.insync.replicas", "2");
+
+    @RegisterExtension
+    static final Cluster cluster = Cluster.running("rolling-upgrade", ReleasedNode::jar);
+
+    private final Path released = ReleasedNode.jar();
+    private final Path current = ProjectLayout.nodeJar();
+    private final String topic = Clients.topic(cluster, "upgraded", REPLICAS, TOPIC_SETTINGS);
+
+    @Test
+    @Timeout(1800)
+    void nodesAreUpgradedRestartedAndRolledBackUnderLoad() {
+        try (ClusterWork work = new ClusterWork(cluster, topic, REPLICAS.size(), cluster.groupOf(1), 2)) {
+            assertThat(historyTables()).hasSize(1);
+            restart(1, current, work);
+            assertThat(historyTables()).hasSize(2);
+
+            // An old node restarts on the migrated database, after a controlled shutdown and after a crash.
+            restart(2, released, work);
+            cluster.node(3).kill();
+            start(3, released, work);
+
+            restart(2, current, work);
+            useTopicCreatedAt(2);
+
+            // A rollback: the old node opens the directory that the new one wrote.
+            restart(1, released, work);
+            useTopicCreatedAt(1);
+
+            restart(3, current, work);
+            restart(1, current, work);
+            work.finish();
+        }
+    }
+
+    private static List<String> historyTables() {
+        return cluster.queryText("SELECT tablename FROM pg_tables WHERE tablename LIKE 'flyway_schema_history%'");
+    }
+
+    private void restart(int id, Path jar, ClusterWork work) {
+        assertThat(cluster.node(id).stop()).isEqualTo(143);
+        start(id, jar, work);
+    }
+
+    private void start(int id, Path jar, ClusterWork work) {
+        work.awaitProgress();
+        RowlockProcess node = cluster.node(id);
+        node.useJar(jar);
+        node.start();
+        new NodeHttp(node).awaitPass("ready");
+        cluster.awaitInSync(topic);
+        cluster.awaitSpread();
+        // Otherwise a restarted node would only follow, and never serve a client.
+        cluster.electPreferredLeaders(topic);
+        work.recovery();
+    }
+
+    /** Nodes of both versions apply a metadata change that this node wrote. */
+    private static void useTopicCreatedAt(int id) {
+        String created = Clients.topic(cluster.node(id), "mixed", REPLICAS, TOPIC_SETTINGS);
+        var partitions = Clients.partitions(created, REPLICAS.size());
+        Clients.fill(cluster, partitions, 10);
+        assertThat(Clients.readAll(cluster, partitions, Map.of())).hasSize(10 * REPLICAS.size());
+    }
+}

@@ -1,0 +1,35 @@
+package io.rowlock.systemtest.release;
+
+import io.rowlock.systemtest.RequiredTool;
+import io.rowlock.systemtest.process.BuildCache;
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.Release;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The release's runnable node, built from the git history. */
+public final class ReleasedNode {
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+    private static final String BUILD = "git -C \"$1\" archive \"$2\" | tar -x -C \"$3\" && cd \"$3\""
+            + " && MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -DskipTests -pl src/node -am package";
+
+    private ReleasedNode() {}
+
+    /** The first call in a checkout takes some minutes. Skips the test where git does not have the release. */
+    public static Path jar() {
+        String root = ProjectLayout.root().toString();
+        boolean inHistory = RequiredTool.isOnPath("git")
+                && CommandResult.of(List.of("git", "-C", root, "cat-file", "-e", Release.COMMIT), "")
+                                .exitCode()
+                        == 0;
+        RequiredTool.isThere(inHistory, "the commit " + Release.COMMIT, "use a git clone with the full history");
+        Path checkout = BuildCache.get("release", Release.COMMIT, directory -> {
+            List<String> command =
+                    List.of("bash", "-o", "pipefail", "-c", BUILD, "build", root, Release.COMMIT, directory.toString());
+            CommandResult.of(command, "", BUILD_TIMEOUT).expectSuccess();
+        });
+        return checkout.resolve("src/node/target/quarkus-app/quarkus-run.jar");
+    }
+}
