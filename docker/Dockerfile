@@ -1,5 +1,5 @@
 # A Rowlock node on the newest Java with long-term support. In the root of the repository:
-#   mvn -q -DskipTests -pl src/node -am package && docker build -t rowlock -f docker/Dockerfile .
+#   mvn -Dquickly -pl src/node -am package && docker build -t rowlock -f docker/Dockerfile .
 ARG JAVA=eclipse-temurin:25-jre
 
 FROM ${JAVA} AS packaged
