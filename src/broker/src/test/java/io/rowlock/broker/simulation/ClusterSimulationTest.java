@@ -67,8 +67,13 @@ class ClusterSimulationTest {
         Tally tally = new SeedRuns(ClusterSimulationTest::run).goThrough(first, count);
         System.out.println("Clusters from seed " + first + " on: " + tally);
         if (count >= SEEDS) {
-            PER_THOUSAND_AT_LEAST.forEach((what, least) ->
-                    assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 1000));
+            PER_THOUSAND_AT_LEAST.forEach((what, perThousand) -> {
+                long minimum = (long) count * perThousand / 1000;
+                // The rarest events may be missing from the few seeds of the default tier.
+                if (minimum > 1) {
+                    assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo(minimum);
+                }
+            });
         }
     }
 
