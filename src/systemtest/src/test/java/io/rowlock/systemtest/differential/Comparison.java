@@ -29,6 +29,7 @@ final class Comparison {
             "index",
             "partition_id",
             "member_id",
+            "producer_id",
             "api_key",
             "broker_id",
             "node_id",
