@@ -303,6 +303,9 @@ class EveryVersionTest {
         PartitionProduceResponse unknown =
                 produce(version, toProduce(version, UNKNOWN, UNKNOWN_ID, 0, batch(CompressionType.NONE)));
         assertThat(unknown.errorCode()).isEqualTo(unknownTopic(version >= 13).code());
+        PartitionProduceResponse unnamed =
+                produce(version, toProduce(version, "", new UUID(0, 0), 0, batch(CompressionType.NONE)));
+        assertThat(unnamed.errorCode()).isEqualTo(unknownTopic(version >= 13).code());
         PartitionProduceResponse beyond =
                 produce(version, toProduce(version, TOPIC, topicId, 2, batch(CompressionType.NONE)));
         assertThat(beyond.errorCode()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());

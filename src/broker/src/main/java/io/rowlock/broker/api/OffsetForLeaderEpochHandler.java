@@ -11,14 +11,11 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPa
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /** OffsetForLeaderEpoch, versions 2 to 4: where an epoch ends in the leader's log (KIP-101, KIP-320). */
 public final class OffsetForLeaderEpochHandler
         implements ApiHandler<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse> {
-
-    private static final UUID BY_NAME = new UUID(0, 0);
 
     private final Partitions partitions;
 
@@ -41,7 +38,7 @@ public final class OffsetForLeaderEpochHandler
 
     private EpochEndOffset answer(String topic, OffsetForLeaderPartition asked) {
         EpochEndOffset answer = new EpochEndOffset().setPartition(asked.partition());
-        Located located = partitions.find(BY_NAME, topic, asked.partition());
+        Located located = partitions.find(topic, asked.partition());
         Partition partition = located.partition();
         if (partition == null) {
             return answer.setErrorCode(located.error().code());

@@ -68,10 +68,19 @@ public final class Partitions {
 
     /** Finds a partition by its topic's id, or by its name where that is not empty and the id is zero. */
     public Located find(UUID topicId, String topicName, int index) {
-        boolean byName = BY_NAME.equals(topicId) && !topicName.isEmpty();
-        TopicInfo topic = byName ? image.topic(topicName) : image.topic(topicId);
+        return BY_NAME.equals(topicId) && !topicName.isEmpty()
+                ? find(topicName, index)
+                : locate(image.topic(topicId), index, ErrorCode.UNKNOWN_TOPIC_ID);
+    }
+
+    /** Finds a partition for a request that has no topic ids. */
+    public Located find(String topicName, int index) {
+        return locate(image.topic(topicName), index, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    private Located locate(@Nullable TopicInfo topic, int index, ErrorCode unknownTopic) {
         if (topic == null) {
-            return Located.missing(byName ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.UNKNOWN_TOPIC_ID);
+            return Located.missing(unknownTopic);
         }
         if (index < 0 || index >= topic.partitions().size()) {
             return Located.missing(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);

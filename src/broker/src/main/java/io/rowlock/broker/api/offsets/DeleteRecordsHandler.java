@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -32,7 +31,6 @@ import java.util.function.Consumer;
  */
 public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, DeleteRecordsResponse> {
 
-    private static final UUID BY_NAME = new UUID(0, 0);
     private static final long HIGH_WATERMARK = -1;
 
     private final Partitions partitions;
@@ -76,7 +74,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     }
 
     private CompletableFuture<StartOutcome> delete(String topic, int index, long offset) {
-        Located located = partitions.find(BY_NAME, topic, index);
+        Located located = partitions.find(topic, index);
         Partition partition = located.partition();
         if (partition == null) {
             return CompletableFuture.completedFuture(StartOutcome.failed(located.error()));

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -28,7 +27,6 @@ import java.util.function.Consumer;
 public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOffsetsResponse> {
 
     private static final System.Logger LOG = System.getLogger(ListOffsetsHandler.class.getName());
-    private static final UUID BY_NAME = new UUID(0, 0);
     private static final byte READ_COMMITTED = 1;
     /** Since this version answers tell the leader epoch (KIP-320). */
     private static final int LEADER_EPOCH_VERSION = 4;
@@ -95,7 +93,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         if (!query.isKnown(asked.timestamp(), version)) {
             return Answer.failed(ErrorCode.UNSUPPORTED_VERSION);
         }
-        Located located = partitions.find(BY_NAME, topic, asked.partitionIndex());
+        Located located = partitions.find(topic, asked.partitionIndex());
         Partition partition = located.partition();
         if (partition == null) {
             return Answer.failed(located.error());

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 /** Produce, versions 3 to 13. Runs on the event loop; the owners do the rest, after the opener where batches must be opened. */
 public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse> {
 
+    /** Since this version a request names topics by id. */
+    private static final int TOPIC_ID_VERSION = 13;
+
     /** Since this version a producer may use zstd (KIP-110). */
     private static final int ZSTD_VERSION = 7;
 
@@ -103,7 +106,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             PartitionProduceData data,
             PartitionProduceResponse answer,
             PendingProduce pending) {
-        Located located = partitions.find(topic.topicId(), topic.name(), data.index());
+        Located located = context.apiVersion() < TOPIC_ID_VERSION
+                ? partitions.find(topic.name(), data.index())
+                : partitions.find(topic.topicId(), "", data.index());
         ErrorCode error = located.checkLeader(-1);
         Partition partition = located.partition();
         if (error != ErrorCode.NONE || partition == null) {

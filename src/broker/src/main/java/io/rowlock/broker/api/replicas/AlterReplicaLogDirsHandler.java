@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -27,8 +26,6 @@ import java.util.function.Consumer;
  */
 public final class AlterReplicaLogDirsHandler
         implements ApiHandler<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> {
-
-    private static final UUID BY_NAME = new UUID(0, 0);
 
     private final Partitions partitions;
     private final DirectoryContents contents;
@@ -56,7 +53,7 @@ public final class AlterReplicaLogDirsHandler
     }
 
     private ErrorCode replica(String topic, int index) {
-        Located located = partitions.find(BY_NAME, topic, index);
+        Located located = partitions.find(topic, index);
         Partition partition = located.partition();
         ErrorCode error = located.error();
         if (partition != null) {

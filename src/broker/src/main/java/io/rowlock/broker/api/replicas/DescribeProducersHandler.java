@@ -19,7 +19,6 @@ import io.rowlock.protocol.message.DescribeProducersResponse.TopicResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,6 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
 
     /** Of one answer, which a last partition with as many as it may have can double: about 10 MB. */
     public static final int PRODUCERS_MAX = 100_000;
-
-    private static final UUID BY_NAME = new UUID(0, 0);
 
     private final Supplier<MetadataImage> image;
     private final Partitions partitions;
@@ -102,8 +99,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     }
 
     private @Nullable Partition open(Pending asked) {
-        Located located =
-                partitions.find(BY_NAME, asked.topic(), asked.response().partitionIndex());
+        Located located = partitions.find(asked.topic(), asked.response().partitionIndex());
         if (located.partition() == null) {
             asked.response().setErrorCode(located.error().code());
         }
