@@ -12,10 +12,4 @@ import org.jspecify.annotations.Nullable;
  * @param logStartOffset first offset that the log still has, or -1
  */
 public record AppendOutcome(
-        ErrorCode error, @Nullable String message, long baseOffset, long logAppendTime, long logStartOffset) {
-
-    /** A refusal: nothing was written. */
-    public static AppendOutcome refused(ErrorCode error, @Nullable String message) {
-        return new AppendOutcome(error, message, -1, -1, -1);
-    }
-}
+        ErrorCode error, @Nullable String message, long baseOffset, long logAppendTime, long logStartOffset) {}

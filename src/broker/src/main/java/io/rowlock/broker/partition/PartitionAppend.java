@@ -135,6 +135,14 @@ public final class PartitionAppend {
         times = null;
         releaseRecords();
         letGo();
-        completion.accept(AppendOutcome.refused(error, message));
+        completion.accept(new AppendOutcome(error, message, -1, -1, logStartOffsetWith(error)));
+    }
+
+    /** Kafka returns the log start offset with errors about the producer's state. */
+    private long logStartOffsetWith(ErrorCode error) {
+        boolean aboutProducer =
+                error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode.INVALID_PRODUCER_EPOCH;
+        LogSnapshot log = aboutProducer ? partition.view().snapshot() : null;
+        return log == null ? -1 : log.startOffset();
     }
 }

@@ -277,7 +277,9 @@ class PartitionTest {
     void aGapInAProducersSequenceIsRefused() {
         Partition partition = leader();
         sim.append(partition, 1, batch(7, 0));
-        assertRefused(sim.append(partition, 1, batch(7, 2)), ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        Append gap = sim.append(partition, 1, batch(7, 2));
+        assertRefused(gap, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(Objects.requireNonNull(gap.outcome).logStartOffset()).isZero();
         Append next = sim.append(partition, 1, batch(7, 1));
         sim.syncAll();
         assertAcknowledged(next, 1);
