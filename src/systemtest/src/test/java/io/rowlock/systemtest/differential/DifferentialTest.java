@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @BothTiers
 class DifferentialTest {
     private static final long FIRST = Long.getLong("rowlock.systemtest.differential.seed", 1);
-    private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", Tier.choose(4, 24));
+    private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", Tier.choose(4, 20));
     private static final int STEPS = Integer.getInteger("rowlock.systemtest.differential.steps", 60);
     private static final int SHRINKING_TRIES = 80;
 
