@@ -21,6 +21,9 @@ class SystemSchedulerTest {
             assertThat(seen.poll(30, TimeUnit.SECONDS)).isInstanceOf(IllegalStateException.class);
             Scheduler.Timer ran = scheduler.schedule(Duration.ofMillis(1), () -> seen.add("ran"));
             assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo("ran");
+            // The scheduler has one thread, so the earlier task has returned when a later one runs.
+            scheduler.schedule(Duration.ZERO, () -> seen.add("later"));
+            assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo("later");
             assertThat(never.cancel()).isTrue();
             assertThat(never.cancel()).isFalse();
             assertThat(ran.cancel()).isFalse();
