@@ -26,6 +26,7 @@ record Launch(
         LogEnvironment environment,
         StartupSteps steps,
         DirectoryStep directory,
+        ClusterGuard guard,
         @Nullable EmbeddedPostgresStep embedded) {
 
     static Launch begin() throws Exception {
@@ -47,11 +48,16 @@ record Launch(
         StartupSteps steps = new StartupSteps(clock);
         DirectoryStep directory = new DirectoryStep(environment, settings.dataDir());
         steps.start(directory);
+        ClusterGuard guard = ClusterGuard.of(
+                environment.disk(),
+                directory.directory().root(),
+                directory.seen().latest());
         EmbeddedPostgresStep embedded = null;
         if (settings.databaseUrl() == null) {
+            guard.checkEmbedded();
             embedded = new EmbeddedPostgresStep(directory.directory().root());
             steps.start(embedded);
         }
-        return new Launch(begunAtMillis, settings, config.warnings(), environment, steps, directory, embedded);
+        return new Launch(begunAtMillis, settings, config.warnings(), environment, steps, directory, guard, embedded);
     }
 }

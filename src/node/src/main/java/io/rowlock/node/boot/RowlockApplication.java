@@ -111,7 +111,7 @@ public class RowlockApplication implements QuarkusApplication {
                 databaseUrl(),
                 dataSource,
                 List.of(leaseSource, coordinatorSource),
-                new SchemaMigration(dataSource, flyway)));
+                new SchemaMigration(dataSource, flyway, launch.guard())));
         steps.add(membership);
         steps.add(new MetadataStep(
                 metadata,

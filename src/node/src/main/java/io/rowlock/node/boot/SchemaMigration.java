@@ -4,6 +4,7 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration;
 import io.agroal.api.configuration.supplier.AgroalConnectionFactoryConfigurationSupplier;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Properties;
 import javax.sql.DataSource;
@@ -24,6 +25,11 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
  */
 final class SchemaMigration {
 
+    /** Inspects the database before the migration writes to it, and throws {@link StartupException} if it is the wrong one. */
+    interface Precondition {
+        void check(Connection connection) throws SQLException;
+    }
+
     private static final System.Logger LOG = System.getLogger(SchemaMigration.class.getName());
 
     /** All who want a table queue behind a statement that waits to change it, the renewals of leases among them. */
@@ -38,15 +44,17 @@ final class SchemaMigration {
 
     private final AgroalDataSource limited;
     private final Flyway flyway;
+    private final Precondition precondition;
     private final Callback announcement = new Announcement();
 
     /**
      * @param limited tells how to reach the database
      * @param flyway tells what to migrate
      */
-    SchemaMigration(AgroalDataSource limited, Flyway flyway) {
+    SchemaMigration(AgroalDataSource limited, Flyway flyway, Precondition precondition) {
         this.limited = limited;
         this.flyway = flyway;
+        this.precondition = precondition;
     }
 
     /**
@@ -55,6 +63,9 @@ final class SchemaMigration {
      * @throws FlywayException if a migration failed; it left nothing behind, and {@link #metLock} tells whether to try again
      */
     void run() throws SQLException {
+        try (Connection connection = limited.getConnection()) {
+            precondition.check(connection);
+        }
         try (AgroalDataSource unlimited = unlimited()) {
             configure(unlimited).target(LAST_OF_FIRST_HISTORY).load().migrate();
             configure(unlimited)

@@ -128,7 +128,12 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
     public CompletionStage<LeaseRenewal> renewLease(int nodeId, long brokerEpoch, Duration ttl) {
         return leaseThread.call(() -> {
             try (Connection connection = leaseSource.getConnection()) {
-                return Leases.renew(connection, nodeId, brokerEpoch, ttl);
+                LeaseRenewal renewal = Leases.renew(connection, nodeId, brokerEpoch, ttl);
+                if (renewal != LeaseRenewal.CONFIRMED) {
+                    // Another cluster's database cannot fence this node. It counts as unreachable.
+                    history.requireSameCluster(connection);
+                }
+                return renewal;
             }
         });
     }

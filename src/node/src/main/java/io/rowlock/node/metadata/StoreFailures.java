@@ -32,6 +32,9 @@ final class StoreFailures {
     /** A connection that broke since it was last used: closed by the server, or by the server's end. */
     private static final Set<String> BROKEN = Set.of("08003", "08006", "57P01", "57P02");
 
+    /** The table, the schema or the database does not exist. */
+    private static final Set<String> NO_SCHEMA = Set.of("42P01", "3F000", "3D000");
+
     private StoreFailures() {}
 
     /** Whether the transaction certainly did nothing and can be run again at once. */
@@ -66,6 +69,12 @@ final class StoreFailures {
         if (cause != null && (isAway(cause.getSQLState()) || isRolledBack(failure))) {
             String what = INTERRUPTED.equals(cause.getSQLState()) ? "no connection in time" : cause.getMessage();
             return new MetadataUnavailableException("PostgreSQL is away: " + what, failure);
+        }
+        if (cause != null && NO_SCHEMA.contains(cause.getSQLState())) {
+            return new MetadataUnavailableException(
+                    "PostgreSQL has lost Rowlock's tables (SQLSTATE " + cause.getSQLState() + "): "
+                            + DatabaseContents.CURES,
+                    failure);
         }
         if (cause == null && failure instanceof QuarkusTransactionException) {
             // The transaction manager could not say how the commit ended.

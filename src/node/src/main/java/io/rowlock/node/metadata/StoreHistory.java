@@ -5,7 +5,6 @@ import io.rowlock.broker.cluster.HistoryStanding;
 import io.rowlock.broker.cluster.HistoryWitness;
 import io.rowlock.broker.cluster.MetadataDelta;
 import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.SeenHistory;
 import io.rowlock.node.metadata.NewHistory.Begun;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -94,9 +93,7 @@ final class StoreHistory {
         try (Connection connection = dataSource.getConnection()) {
             standing = standing(connection, seen);
         }
-        if (seen != null && !seen.clusterId().equals(standing.current().clusterId())) {
-            throw anotherCluster(seen, standing.current());
-        }
+        requireSameCluster(seen, standing.current());
         if (seen != null && !standing.isSameHistory(seen)) {
             standing = MetadataTransaction.run(dataSource, (connection, cluster) -> {
                 HistoryStanding locked = standing(connection, seen);
@@ -113,12 +110,21 @@ final class StoreHistory {
         return standing.current();
     }
 
-    private static MetadataUnavailableException anotherCluster(HistoryMark seen, HistoryMark current) {
-        return new MetadataUnavailableException(
-                "it has cluster " + current.clusterId() + ", and this data directory belongs to cluster "
-                        + seen.clusterId() + ": correct quarkus.datasource.jdbc.url, or delete the file "
-                        + SeenHistory.FILE + " in the data directory to have it join.",
-                new IllegalStateException("another cluster"));
+    /** Throws {@link MetadataUnavailableException} if the database was replaced by that of another cluster. */
+    void requireSameCluster(Connection connection) throws SQLException {
+        HistoryMark seen = witness.latest();
+        if (seen != null) {
+            requireSameCluster(seen, standing(connection, seen).current());
+        }
+    }
+
+    private static void requireSameCluster(@Nullable HistoryMark seen, HistoryMark current) {
+        if (seen != null && !seen.clusterId().equals(current.clusterId())) {
+            throw new MetadataUnavailableException(
+                    "PostgreSQL holds cluster " + current.clusterId() + ", but this node belongs to cluster "
+                            + seen.clusterId() + ": " + DatabaseContents.CURES,
+                    new IllegalStateException("another cluster"));
+        }
     }
 
     private static void tell(HistoryMark seen, HistoryMark current, Begun begun) {

@@ -58,6 +58,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
+    /** Whether a database was initialized below this data directory. Writes nothing. */
+    public static boolean existsIn(Path dataDirectory) {
+        return PostgresHome.isInitializedIn(dataDirectory);
+    }
+
     /** Where it listens; stays the same until {@link #close}. */
     public String jdbcUrl() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 /** The directory that holds an embedded PostgreSQL: its programs, its data, its log, its port and its password. */
 final class PostgresHome {
 
+    private static final String NAME = "postgresql";
     private static final int PASSWORD_BYTES = 24;
 
     private final Path root;
@@ -28,13 +29,17 @@ final class PostgresHome {
 
     /** Below a node's data directory; creates it, closed to other users, if there is none. */
     static PostgresHome in(Path dataDirectory) throws IOException {
-        Path root = dataDirectory.toAbsolutePath().resolve("postgresql");
+        Path root = dataDirectory.toAbsolutePath().resolve(NAME);
         if (!Files.isDirectory(root)) {
             Files.createDirectories(root);
             Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
         }
         // PostgreSQL's command line is recognised by this path, so it must not depend on how it was written.
         return new PostgresHome(root.toRealPath());
+    }
+
+    static boolean isInitializedIn(Path dataDirectory) {
+        return new PostgresHome(dataDirectory.resolve(NAME)).isInitialized();
     }
 
     Path root() {

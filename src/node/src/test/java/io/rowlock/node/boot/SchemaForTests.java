@@ -12,6 +12,6 @@ import org.flywaydb.core.Flyway;
 class SchemaForTests {
 
     void migrate(@Observes StartupEvent event, AgroalDataSource dataSource, Flyway flyway) throws SQLException {
-        new SchemaMigration(dataSource, flyway).run();
+        new SchemaMigration(dataSource, flyway, connection -> {}).run();
     }
 }

@@ -101,7 +101,7 @@ class SchemaMigrationTest {
     }
 
     private SchemaMigration migration(String schema) {
-        return new SchemaMigration(limited, flyway(schema));
+        return new SchemaMigration(limited, flyway(schema), connection -> {});
     }
 
     /** As Quarkus configures it: a migration in the history that is not among the files is an error. */

@@ -13,6 +13,15 @@ import org.junit.jupiter.api.Test;
 
 class StoreFailuresTest {
 
+    @Test
+    void aDatabaseThatWasReplacedByAnEmptyOneIsAnOutageWithCures() {
+        for (String state : new String[] {"42P01", "3F000", "3D000"}) {
+            assertThat(StoreFailures.translate(new SQLException("does not exist", state)))
+                    .isInstanceOf(MetadataUnavailableException.class)
+                    .hasMessageContainingAll("lost Rowlock's tables", state, "backup", "rebuild");
+        }
+    }
+
     /** As the pool does it when its own patience ends. */
     @Test
     void aServerThatDoesNotAnswerNewConnectionsIsAway() throws IOException, InterruptedException {

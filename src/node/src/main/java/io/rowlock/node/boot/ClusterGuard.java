@@ -1,0 +1,76 @@
+package io.rowlock.node.boot;
+
+import io.rowlock.broker.cluster.HistoryMark;
+import io.rowlock.log.LogFormats;
+import io.rowlock.node.metadata.DatabaseContents;
+import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.ports.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops the start of a node whose database does not hold the cluster of its data directory, before anything is written to that
+ * database. Only a new data directory may initialize an empty one.
+ *
+ * @param clusterId null if the directory names no cluster
+ * @param used whether the directory belongs to a cluster: it names one, or it holds partitions
+ */
+record ClusterGuard(Path directory, @Nullable String clusterId, boolean used) implements SchemaMigration.Precondition {
+
+    /** @param seen the newest metadata version that the directory has recorded */
+    static ClusterGuard of(Disk disk, Path directory, @Nullable HistoryMark seen) throws IOException {
+        return seen == null
+                ? new ClusterGuard(directory, null, holdsPartitions(disk, directory))
+                : new ClusterGuard(directory, seen.clusterId(), true);
+    }
+
+    private static boolean holdsPartitions(Disk disk, Path directory) throws IOException {
+        for (String name : disk.list(directory)) {
+            if (LogFormats.partitionOf(name) != null
+                    && disk.exists(directory.resolve(name).resolve(LogFormats.METADATA))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** To be called before the embedded PostgreSQL is launched, which would create a database. */
+    void checkEmbedded() {
+        if (used && !EmbeddedPostgres.existsIn(directory)) {
+            throw rejected(
+                    "no database is configured and the directory has no embedded PostgreSQL", DatabaseContents.CURES);
+        }
+    }
+
+    @Override
+    public void check(Connection connection) throws SQLException {
+        check(DatabaseContents.read(connection));
+    }
+
+    void check(DatabaseContents database) {
+        String found = database.clusterId();
+        if (!used || (found != null && found.equals(clusterId))) {
+            return;
+        }
+        if (found == null) {
+            throw rejected("the database is empty", DatabaseContents.CURES);
+        }
+        if (database.topics() == 0) {
+            throw rejected("the database holds cluster " + found + ", which has no topics", DatabaseContents.CURES);
+        }
+        if (clusterId != null) {
+            throw rejected(
+                    "the database holds another cluster, " + found,
+                    "correct quarkus.datasource.jdbc.url, or set a new rowlock.data-dir to join that cluster.");
+        }
+    }
+
+    private StartupException rejected(String problem, String cures) {
+        String owner = clusterId == null ? "holds partitions" : "belongs to cluster " + clusterId;
+        return new StartupException(
+                ExitCode.DATABASE, "The data directory " + directory + " " + owner + ", but " + problem + ": " + cures);
+    }
+}

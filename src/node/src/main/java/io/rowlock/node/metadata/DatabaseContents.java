@@ -1,0 +1,50 @@
+package io.rowlock.node.metadata;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A summary of a database, read before anything is written to it. Works on every schema version, and without a schema.
+ *
+ * @param clusterId null if the database holds no cluster
+ * @param runningNodes ids of the nodes whose lease has not expired
+ */
+public record DatabaseContents(@Nullable String clusterId, long topics, List<Integer> runningNodes) {
+
+    /** The safe cures for a database that lacks the cluster of a data directory. None of them deletes records. */
+    public static final String CURES = "check quarkus.datasource.jdbc.url, restore the database from a backup, or stop"
+            + " the nodes and rebuild it from their data directories (start with 'rebuild --dry-run').";
+
+    private static final DatabaseContents EMPTY = new DatabaseContents(null, 0, List.of());
+
+    private static final String HAS_SCHEMA = "SELECT 1 WHERE to_regclass('rowlock.cluster') IS NOT NULL";
+
+    private static final String SUMMARY = """
+            SELECT
+                cluster_id,
+                (SELECT count(*) FROM rowlock.topic),
+                ARRAY(SELECT node_id FROM rowlock.node_lease WHERE lease_until > clock_timestamp() ORDER BY node_id)
+            FROM rowlock.cluster
+            """;
+
+    /** Writes nothing. */
+    public static DatabaseContents read(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            try (ResultSet schema = statement.executeQuery(HAS_SCHEMA)) {
+                if (!schema.next()) {
+                    return EMPTY;
+                }
+            }
+            try (ResultSet row = statement.executeQuery(SUMMARY)) {
+                return row.next()
+                        ? new DatabaseContents(row.getString(1), row.getLong(2), List.of((Integer[])
+                                row.getArray(3).getArray()))
+                        : EMPTY;
+            }
+        }
+    }
+}

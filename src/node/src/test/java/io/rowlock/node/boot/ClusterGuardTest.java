@@ -1,0 +1,84 @@
+package io.rowlock.node.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.rowlock.broker.cluster.HistoryMark;
+import io.rowlock.node.metadata.DatabaseContents;
+import io.rowlock.ports.RealDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterGuardTest {
+
+    private static final HistoryMark MEMBER = new HistoryMark("ours", new UUID(1, 1), 7, new UUID(2, 2));
+    private static final DatabaseContents EMPTY = database(null, 0);
+
+    @TempDir
+    Path directory;
+
+    private static DatabaseContents database(@Nullable String clusterId, int topics) {
+        return new DatabaseContents(clusterId, topics, List.of());
+    }
+
+    private ClusterGuard guard(@Nullable HistoryMark seen) throws IOException {
+        return ClusterGuard.of(new RealDisk(), directory, seen);
+    }
+
+    private static void assertRejected(ThrowingCallable start, String... parts) {
+        assertThatExceptionOfType(StartupException.class)
+                .isThrownBy(start)
+                .withMessageContainingAll(parts)
+                .withMessageNotContaining("delete")
+                .matches(failure -> failure.exitCode() == ExitCode.DATABASE);
+    }
+
+    @Test
+    void aNewDirectoryInitializesOrJoinsAnyDatabase() throws IOException {
+        Files.createDirectory(directory.resolve("backup-1"));
+        Files.createFile(directory.resolve("notes-2"));
+        ClusterGuard guard = guard(null);
+        assertThatCode(() -> {
+                    guard.checkEmbedded();
+                    guard.check(EMPTY);
+                    guard.check(database("other", 3));
+                })
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aMemberAcceptsOnlyItsOwnCluster() throws IOException {
+        ClusterGuard guard = guard(MEMBER);
+        assertThatCode(() -> guard.check(database("ours", 0))).doesNotThrowAnyException();
+        assertRejected(() -> guard.check(EMPTY), "cluster ours", "is empty", "jdbc.url", "backup", "rebuild");
+        assertRejected(() -> guard.check(database("fresh", 0)), "cluster ours", "cluster fresh", "backup", "rebuild");
+        assertRejected(() -> guard.check(database("other", 3)), "cluster ours", "another cluster, other", "jdbc.url");
+    }
+
+    @Test
+    void aMemberDoesNotCreateAnEmbeddedDatabase() throws IOException {
+        ClusterGuard guard = guard(MEMBER);
+        assertRejected(guard::checkEmbedded, "no embedded PostgreSQL", "jdbc.url", "backup", "rebuild");
+        assertThat(directory).isEmptyDirectory();
+        Files.createDirectories(directory.resolve("postgresql/data"));
+        assertThatCode(guard::checkEmbedded).doesNotThrowAnyException();
+    }
+
+    @Test
+    void partitionsMakeADirectoryAMemberThoughItNamesNoCluster() throws IOException {
+        Files.createFile(Files.createDirectory(directory.resolve("orders-0")).resolve("partition.metadata"));
+        ClusterGuard guard = guard(null);
+        assertRejected(guard::checkEmbedded, "holds partitions");
+        assertRejected(() -> guard.check(EMPTY), "holds partitions", "is empty");
+        assertRejected(() -> guard.check(database("fresh", 0)), "holds partitions", "has no topics");
+        assertThatCode(() -> guard.check(database("ours", 3))).doesNotThrowAnyException();
+    }
+}
