@@ -57,6 +57,10 @@
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-database-postgresql</artifactId>
     </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <!-- The embedded PostgreSQL: its binaries are a .txz inside a jar. -->
     <dependency>
       <groupId>io.zonky.test.postgres</groupId>

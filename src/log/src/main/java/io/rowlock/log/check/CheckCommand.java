@@ -5,7 +5,6 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -13,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The command line: {@code check DIRECTORY [--topic NAME] [--partition NUMBER] [--segments] [--json]}. */
+/** Checks a data directory, prints the report and returns an exit code. */
 public final class CheckCommand {
 
     /** Exit codes. */
@@ -22,29 +21,26 @@ public final class CheckCommand {
     public static final int DAMAGED = 1;
     public static final int NOT_CHECKED = 2;
 
-    private static final String USAGE = """
-            check DIRECTORY [--topic NAME] [--partition NUMBER] [--segments] [--json]
+    /**
+     * Selects the partitions and the format of the report.
+     *
+     * @param topic null for all topics
+     * @param partition null for all partitions
+     * @param segments whether the text report has a line for each segment
+     */
+    public record Options(@Nullable String topic, @Nullable Integer partition, boolean segments, boolean json) {
 
-            Looks at a data directory that no node uses, and changes nothing in it. Ends with 0 if everything is
-            whole, with 1 if something is damaged, and with 2 if it could not look.
-
-              --topic NAME        only partitions of this topic
-              --partition NUMBER  only partitions of this number
-              --segments          a line for each segment
-              --json              one JSON object instead of text
-            """;
+        private boolean includes(TopicPartition found) {
+            return (topic == null || topic.equals(found.topic()))
+                    && (partition == null || partition == found.partition());
+        }
+    }
 
     private final Disk disk;
     private final Clock clock;
     private final Executor workers;
     private final PrintStream out;
     private final PrintStream err;
-
-    private @Nullable String directory;
-    private @Nullable String topic;
-    private int partition = -1;
-    private boolean segments;
-    private boolean json;
 
     /** @param workers see {@link DirectoryCheck#run} */
     public CheckCommand(Disk disk, Clock clock, Executor workers, PrintStream out, PrintStream err) {
@@ -55,16 +51,10 @@ public final class CheckCommand {
         this.err = err;
     }
 
-    /** Runs once, with the words after {@code check}; returns the exit code. */
-    public int run(String... arguments) {
-        String wrong = read(arguments);
-        Path root = wrong == null ? path() : null;
-        if (root == null) {
-            err.println((wrong == null ? "There is no directory to check." : wrong) + "\n\n" + USAGE);
-            return NOT_CHECKED;
-        }
+    /** Returns the exit code. */
+    public int run(Path root, Options options) {
         try {
-            return check(root);
+            return check(root, options);
         } catch (NoSuchFileException | NotDirectoryException e) {
             err.println(root + " is no data directory of a node: there is no " + e.getMessage() + ".");
         } catch (IOException e) {
@@ -73,7 +63,7 @@ public final class CheckCommand {
         return NOT_CHECKED;
     }
 
-    private int check(Path root) throws IOException {
+    private int check(Path root, Options options) throws IOException {
         if (disk.isLockedByAnother(root.resolve(".lock"))) {
             err.println(
                     root + " is in use by a node: what it writes at this moment would look like damage. Stop the node"
@@ -81,63 +71,13 @@ public final class CheckCommand {
             return NOT_CHECKED;
         }
         long begin = clock.monotonicNanos();
-        DirectoryReport report = new DirectoryCheck(disk, root).run(this::isWanted, workers);
+        DirectoryReport report = new DirectoryCheck(disk, root).run(options::includes, workers);
         Duration took = Duration.ofNanos(clock.monotonicNanos() - begin);
-        if (json) {
+        if (options.json()) {
             JsonReport.print(out, report, took);
         } else {
-            new TextReport(out, segments).print(report, took);
+            new TextReport(out, options.segments()).print(report, took);
         }
         return report.isWhole() ? WHOLE : DAMAGED;
-    }
-
-    private boolean isWanted(TopicPartition found) {
-        return (topic == null || topic.equals(found.topic())) && (partition < 0 || partition == found.partition());
-    }
-
-    private @Nullable Path path() {
-        try {
-            return directory == null ? null : Path.of(directory);
-        } catch (InvalidPathException e) {
-            return null;
-        }
-    }
-
-    /** Returns what is wrong with them, or null. */
-    private @Nullable String read(String[] arguments) {
-        for (int i = 0; i < arguments.length; i++) {
-            String word = arguments[i];
-            String value = i + 1 < arguments.length ? arguments[i + 1] : null;
-            switch (word) {
-                case "--json" -> json = true;
-                case "--segments" -> segments = true;
-                case "--topic", "--partition" -> {
-                    if (value == null || !take(word, value)) {
-                        return word + " needs a " + (word.equals("--topic") ? "name" : "number") + " after it.";
-                    }
-                    i++;
-                }
-                default -> {
-                    if (word.startsWith("--") || directory != null) {
-                        return "'" + word + "' is not understood.";
-                    }
-                    directory = word;
-                }
-            }
-        }
-        return null;
-    }
-
-    private boolean take(String option, String value) {
-        if (option.equals("--topic")) {
-            topic = value;
-            return true;
-        }
-        try {
-            partition = Integer.parseInt(value);
-        } catch (NumberFormatException e) {
-            return false;
-        }
-        return partition >= 0;
     }
 }

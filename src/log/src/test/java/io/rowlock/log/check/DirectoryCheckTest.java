@@ -13,6 +13,7 @@ import io.rowlock.log.PartitionLog;
 import io.rowlock.log.ProducerStateConfig;
 import io.rowlock.log.SyncRequest;
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.check.CheckCommand.Options;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
@@ -379,11 +380,15 @@ class DirectoryCheckTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    private int command(String... arguments) {
+    private int command(String directory) {
+        return command(directory, new Options(null, null, false, false));
+    }
+
+    private int command(String directory, Options options) {
         out.reset();
         err.reset();
         return new CheckCommand(disk, clock, Runnable::run, new PrintStream(out, true), new PrintStream(err, true))
-                .run(arguments);
+                .run(Path.of(directory), options);
     }
 
     private String out() {
@@ -399,12 +404,12 @@ class DirectoryCheckTest {
         write(true, true);
         assertThat(command("/data")).isEqualTo(CheckCommand.WHOLE);
         assertThat(out()).contains("orders-3: whole", "offsets 0 to 23", "3 segments", "23 batches", ": whole.");
-        assertThat(command("/data", "--segments")).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data", new Options(null, null, true, false))).isEqualTo(CheckCommand.WHOLE);
         assertThat(out()).contains("segment 10: offsets 10 to 20");
         disk.flipBit(FIRST, 50, 1);
         assertThat(command("/data")).isEqualTo(CheckCommand.DAMAGED);
         assertThat(out()).contains("orders-3: DAMAGED", "DAMAGE " + FIRST + " at position 0, offset 0", "What to do: ");
-        assertThat(command("--json", "/data")).isEqualTo(CheckCommand.DAMAGED);
+        assertThat(command("/data", new Options(null, null, false, true))).isEqualTo(CheckCommand.DAMAGED);
         assertThat(out())
                 .startsWith("{\"directory\":\"/data\"")
                 .contains("\"whole\":false", "\"position\":0", "\"endOffset\":23")
@@ -415,9 +420,9 @@ class DirectoryCheckTest {
     void theCommandLooksOnlyAtWhatIsWanted() throws IOException {
         write(true, true);
         disk.flipBit(FIRST, 50, 1);
-        assertThat(command("/data", "--topic", "orders", "--partition", "3")).isEqualTo(CheckCommand.DAMAGED);
-        assertThat(command("/data", "--topic", "order")).isEqualTo(CheckCommand.WHOLE);
-        assertThat(command("/data", "--partition", "2")).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data", new Options("orders", 3, false, false))).isEqualTo(CheckCommand.DAMAGED);
+        assertThat(command("/data", new Options("order", null, false, false))).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data", new Options(null, 2, false, false))).isEqualTo(CheckCommand.WHOLE);
         assertThat(out()).contains("0 partitions");
     }
 
@@ -432,18 +437,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void theCommandSaysWhatItDoesNotUnderstand() throws IOException {
-        assertThat(command()).isEqualTo(CheckCommand.NOT_CHECKED);
-        assertThat(err()).contains("no directory", "check DIRECTORY");
-        for (String[] wrong : List.of(
-                new String[] {"/data", "/other"},
-                new String[] {"/data", "--fix"},
-                new String[] {"/data", "--topic"},
-                new String[] {"/data", "--partition", "x"},
-                new String[] {"/data", "--partition", "-1"})) {
-            assertThat(command(wrong)).isEqualTo(CheckCommand.NOT_CHECKED);
-            assertThat(err()).contains("check DIRECTORY");
-        }
+    void theCommandRejectsOtherDirectories() throws IOException {
         disk.createDirectories(Path.of("/empty"));
         assertThat(command("/empty")).isEqualTo(CheckCommand.NOT_CHECKED);
         assertThat(err()).contains("no data directory");

@@ -4,11 +4,11 @@ import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.annotations.QuarkusMain;
-import io.rowlock.log.check.CheckCommand;
-import io.rowlock.ports.RealDisk;
-import io.rowlock.ports.SystemClock;
-import io.rowlock.ports.WorkerPool;
-import java.util.Arrays;
+import io.rowlock.node.cli.RowlockCommand;
+import io.rowlock.node.cli.SettingArguments;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,19 +18,18 @@ public final class Rowlock {
 
     private static final System.Logger LOG = System.getLogger(Rowlock.class.getName());
 
-    /** The first word after the jar that asks not for a node but for a look at a data directory. */
-    private static final String CHECK = "check";
-
     private static volatile @Nullable Launch launch;
 
     private Rowlock() {}
 
     public static void main(String... args) {
-        if (args.length > 0 && args[0].equals(CHECK)) {
-            System.exit(check(Arrays.copyOfRange(args, 1, args.length)));
+        if (!SettingArguments.areSettings(List.of(args))) {
+            PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
+            PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
+            System.exit(RowlockCommand.execute(out, err, Rowlock::report, args));
         }
         try {
-            takeSettings(args);
+            SettingArguments.apply(List.of(args));
             launch = Launch.begin();
         } catch (Exception e) {
             System.exit(report(e));
@@ -39,29 +38,9 @@ public final class Rowlock {
         Quarkus.run(application, Rowlock::ended, args);
     }
 
-    private static int check(String... args) {
-        // Its threads end with the process.
-        WorkerPool workers =
-                new WorkerPool("rowlock-check", Runtime.getRuntime().availableProcessors(), Throwable::printStackTrace);
-        return new CheckCommand(new RealDisk(), new SystemClock(), workers, System.out, System.err).run(args);
-    }
-
     /** What was begun before Quarkus. */
     static Launch launched() {
         return Objects.requireNonNull(launch, "the node was not started by its main method");
-    }
-
-    /** {@code --rowlock.node-id=2} after the jar is the same as {@code -Drowlock.node-id=2} before it. */
-    private static void takeSettings(String[] args) {
-        for (String arg : args) {
-            int equals = arg.indexOf('=');
-            if (!arg.startsWith("--") || equals < 3) {
-                throw new StartupException(
-                        ExitCode.CONFIGURATION,
-                        "The argument '" + arg + "' is not understood: write settings as --rowlock.node-id=2.");
-            }
-            System.setProperty(arg.substring(2, equals), arg.substring(equals + 1));
-        }
     }
 
     private static void ended(Integer code, @Nullable Throwable failure) {

@@ -1,0 +1,5 @@
+/** The command line: settings as arguments, {@code --help}, {@code --version} and the offline commands. */
+@NullMarked
+package io.rowlock.node.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.cli;
+
+import org.jspecify.annotations.NullMarked;
