@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.MetadataStore;
 import io.rowlock.broker.cluster.MetadataUnavailableException;
 import io.rowlock.broker.cluster.NodeRegistration;
 import io.rowlock.broker.cluster.RegistrationResult;
+import io.rowlock.log.DirectoryOwner;
 import io.rowlock.log.LogDirectory;
 import io.rowlock.log.UnsyncedTopics;
 import io.rowlock.node.config.ListenerSettings;
@@ -65,6 +66,8 @@ final class MembershipStep implements Step {
                     throw heldByOther(other);
                 }
                 directory.noteLossTold();
+                new DirectoryOwner(membership.registered().clusterId(), settings.nodeId(), directory.id())
+                        .store(directory.disk(), directory.root());
                 return;
             } catch (UncheckedIOException e) {
                 throw new StartupException(
