@@ -30,7 +30,10 @@ import io.rowlock.protocol.Headers;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.RequestHeader;
 import io.rowlock.protocol.record.BatchValidation;
+import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchValidator;
+import io.rowlock.protocol.record.RecordsValidator;
+import io.rowlock.protocol.record.TimestampBounds;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.io.IOException;
@@ -76,6 +79,8 @@ public class Pieces {
         private final ByteBuf bytes = Unpooled.directBuffer()
                 .writeBytes(ManyConnections.request("pieces").duplicate());
         private final ByteBuf batch = Unpooled.directBuffer().writeBytes(batchOf(read(bytes)));
+        private final RecordsValidator records = new RecordsValidator(
+                1 << 20, new TimestampBounds(TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE), false, null);
         private final EmbeddedChannel channel = new EmbeddedChannel();
         private long handled;
 
@@ -191,6 +196,12 @@ public class Pieces {
     @Benchmark
     public BatchValidation validate(Request request) {
         return new RecordBatchValidator(1 << 20).validate(request.batch);
+    }
+
+    /** Walk the records of the batch. */
+    @Benchmark
+    public boolean walk(Request request) {
+        return request.records.acceptInPlace(new RecordBatch(request.batch), 0, false);
     }
 
     /** Write the batch to a log. */

@@ -101,10 +101,11 @@ final class PartitionUpkeep {
                 partitions, () -> liveSettings.get().replication().lagTimeMax(), scheduler);
         this.retention = new RetentionRounds(
                 partitions,
+                directory,
                 logStarts,
                 clock,
                 scheduler,
-                threads.disk(),
+                threads.readers(),
                 new RetentionReporter(partitions, store, clock),
                 settings.logRetentionCheckInterval());
         this.cleaner = new LogCleaner(

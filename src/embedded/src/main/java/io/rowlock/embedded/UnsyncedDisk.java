@@ -52,6 +52,11 @@ final class UnsyncedDisk implements Disk {
     }
 
     @Override
+    public long lastModifiedMillis(Path file) throws IOException {
+        return disk.lastModifiedMillis(file);
+    }
+
+    @Override
     public void createDirectories(Path directory) throws IOException {
         disk.createDirectories(directory);
     }

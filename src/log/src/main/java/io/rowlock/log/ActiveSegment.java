@@ -26,6 +26,7 @@ final class ActiveSegment {
     private final OffsetIndexEntries index = new OffsetIndexEntries();
     private final TimeIndexEntries times = new TimeIndexEntries();
     private final RecentBatches recent = new RecentBatches();
+    private final TimestampScan timestampScan = new TimestampScan();
 
     /** Bytes that earlier processes wrote: nobody knows whether they are in the page cache. */
     private int inheritedBytes;
@@ -75,6 +76,10 @@ final class ActiveSegment {
 
     RecentBatches recent() {
         return recent;
+    }
+
+    TimestampScan timestampScan() {
+        return timestampScan;
     }
 
     long maxTimestamp() {

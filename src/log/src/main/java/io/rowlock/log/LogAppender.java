@@ -102,14 +102,9 @@ final class LogAppender {
         batch.setBaseOffset(nextOffset);
         batch.setPartitionLeaderEpoch(leaderEpoch);
         boolean appendTime = config.timestampType() == TimestampType.LOG_APPEND_TIME;
-        batch.setTimestamp(config.timestampType(), appendTime ? now : createTime(batch));
+        batch.setTimestamp(config.timestampType(), appendTime ? now : batch.maxTimestamp());
         stageAssigned(batch, now);
         return new Staged(batch.baseOffset(), batch.lastOffset(), appendTime ? now : RecordBatch.NO_TIMESTAMP);
-    }
-
-    /** Some producers leave the header's largest timestamp out; the first record's is the least that it can be. */
-    private static long createTime(RecordBatch batch) {
-        return Math.max(batch.maxTimestamp(), batch.baseTimestamp());
     }
 
     private Duplicate withoutCreateTime(Duplicate duplicate) {

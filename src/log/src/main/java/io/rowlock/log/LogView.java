@@ -76,7 +76,8 @@ public final class LogView implements Retention.Segments {
      */
     @Override
     public long largestTimestamp(int i) throws IOException {
-        long largest = i < closed.length ? closed[i].maxTimestamp() : activeMaxTimestamp;
+        long inHeaders = i < closed.length ? closed[i].maxTimestamp() : activeMaxTimestamp;
+        long largest = Math.max(inHeaders, timestampScan(i).largest());
         return largest >= 0 ? largest : Long.MAX_VALUE;
     }
 
@@ -87,8 +88,10 @@ public final class LogView implements Retention.Segments {
      * @param highWatermark nothing from there on goes
      * @param nowMillis wall-clock time
      */
-    public long firstKept(RetentionConfig config, long highWatermark, long nowMillis) throws IOException {
-        return Retention.firstKept(this, highWatermark, config, nowMillis);
+    public long firstKept(RetentionConfig config, long highWatermark, long nowMillis, ExpiryCheck expiry)
+            throws IOException {
+        return Retention.firstKept(
+                this, highWatermark, config, nowMillis, (i, cutoff) -> expiry.confirms(this, i, cutoff));
     }
 
     /** The bytes of all segments. */
@@ -186,6 +189,10 @@ public final class LogView implements Retention.Segments {
 
     long activeMaxTimestampOffset() {
         return activeMaxTimestampOffset;
+    }
+
+    TimestampScan timestampScan(int i) {
+        return i < closed.length ? closed[i].timestampScan() : active.timestampScan();
     }
 
     SegmentFile segmentFile(int i) {

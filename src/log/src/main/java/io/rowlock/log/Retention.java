@@ -11,8 +11,10 @@ final class Retention {
 
     private final Segments segments;
     private final long highWatermark;
+    private final Expiry expiry;
 
-    private Retention(Segments segments, long highWatermark) {
+    private Retention(Segments segments, long highWatermark, Expiry expiry) {
+        this.expiry = expiry;
         this.segments = segments;
         this.highWatermark = highWatermark;
     }
@@ -35,14 +37,21 @@ final class Retention {
         long largestTimestamp(int i) throws IOException;
     }
 
+    /** The second opinion on a segment that has expired by {@link Segments#largestTimestamp}. */
+    @FunctionalInterface
+    interface Expiry {
+        /** Whether all records of segment {@code i} are older than {@code cutoffMillis}. May block on the disk. */
+        boolean confirms(int i, long cutoffMillis) throws IOException;
+    }
+
     /**
      * The offset below which everything may go: where a segment begins, or the end of the log if all of it goes.
      *
      * @param nowMillis wall-clock time
      */
-    static long firstKept(Segments segments, long highWatermark, RetentionConfig config, long nowMillis)
+    static long firstKept(Segments segments, long highWatermark, RetentionConfig config, long nowMillis, Expiry expiry)
             throws IOException {
-        return new Retention(segments, highWatermark).firstKept(config, nowMillis);
+        return new Retention(segments, highWatermark, expiry).firstKept(config, nowMillis);
     }
 
     private long firstKept(RetentionConfig config, long nowMillis) throws IOException {
@@ -85,7 +94,8 @@ final class Retention {
         int gone = from;
         while (millisMax != RetentionConfig.UNLIMITED
                 && mayGo(gone)
-                && nowMillis - segments.largestTimestamp(gone) > millisMax) {
+                && nowMillis - segments.largestTimestamp(gone) > millisMax
+                && expiry.confirms(gone, nowMillis - millisMax)) {
             gone++;
         }
         return gone;

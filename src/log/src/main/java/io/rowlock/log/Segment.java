@@ -11,6 +11,7 @@ final class Segment {
     private final SegmentNames names;
     private final SegmentFile file;
     private final int size;
+    private final TimestampScan timestampScan = new TimestampScan();
 
     private volatile boolean snapshotKept;
 
@@ -67,6 +68,10 @@ final class Segment {
 
     int size() {
         return size;
+    }
+
+    TimestampScan timestampScan() {
+        return timestampScan;
     }
 
     Path directory() {

@@ -152,6 +152,10 @@ final class SegmentFile implements DiskFile {
         return end <= cutAt;
     }
 
+    synchronized long lastModifiedMillis() throws IOException {
+        return disk.lastModifiedMillis(path);
+    }
+
     /** Renames the file; an open handle stays good. */
     synchronized void moveTo(Path newPath) throws IOException {
         disk.move(path, newPath);

@@ -437,7 +437,7 @@ final class LogSimulation {
                 random.chance(500) ? random.nextInt(300) : RetentionConfig.UNLIMITED,
                 random.chance(500) ? random.nextInt(4 * config.segmentBytes()) : RetentionConfig.UNLIMITED,
                 0);
-        long offset = log().view().firstKept(retention, durable, clock.wallMillis());
+        long offset = log().view().firstKept(retention, durable, clock.wallMillis(), new ExpiryCheck(0));
         raiseStart(offset);
         log().dropSegmentsBefore(offset);
         model.start = perhapsStart;

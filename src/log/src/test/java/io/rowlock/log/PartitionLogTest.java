@@ -330,7 +330,8 @@ class PartitionLogTest {
         append(log, 3);
         log.advanceLogStart(3);
         assertThat(log.view().sizeInBytes()).isEqualTo(3 * BATCH);
-        assertThat(log.view().firstKept(RetentionConfig.KEEP_ALL, 3, 0)).isEqualTo(3);
+        assertThat(log.view().firstKept(RetentionConfig.KEEP_ALL, 3, 0, new ExpiryCheck(0)))
+                .isEqualTo(3);
         log.dropSegmentsBefore(3);
         assertThat(log.view().sizeInBytes()).isZero();
         assertThat(Objects.requireNonNull(log.takeDeletion()).run()).isTrue();

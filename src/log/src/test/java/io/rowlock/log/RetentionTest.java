@@ -54,7 +54,8 @@ class RetentionTest {
     private static final Log THREE = new Log(0, List.of(100, 100, 100), List.of(NOW - 300, NOW - 200, NOW - 100));
 
     private static long firstKept(Log log, long highWatermark, long millis, long bytes) throws IOException {
-        return Retention.firstKept(log, highWatermark, new RetentionConfig(true, millis, bytes, 0), NOW);
+        return Retention.firstKept(
+                log, highWatermark, new RetentionConfig(true, millis, bytes, 0), NOW, (i, cutoff) -> true);
     }
 
     @Test
@@ -121,10 +122,12 @@ class RetentionTest {
     @Test
     void whatIsOnlyCompactedLosesOnlyWhatLiesBelowTheLogStart() throws IOException {
         RetentionConfig compacted = new RetentionConfig(false, 0, 0, 0);
-        assertThat(Retention.firstKept(THREE, 30, compacted, NOW)).isZero();
+        assertThat(Retention.firstKept(THREE, 30, compacted, NOW, (i, cutoff) -> true))
+                .isZero();
         for (long start = 0; start <= 30; start++) {
             Log log = new Log(start, THREE.sizes(), THREE.timestamps());
-            assertThat(Retention.firstKept(log, 30, compacted, NOW)).isEqualTo(start / 10 * 10);
+            assertThat(Retention.firstKept(log, 30, compacted, NOW, (i, cutoff) -> true))
+                    .isEqualTo(start / 10 * 10);
         }
     }
 

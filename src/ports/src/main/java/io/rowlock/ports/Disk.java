@@ -30,6 +30,9 @@ public interface Disk {
 
     boolean exists(Path path) throws IOException;
 
+    /** The wall-clock time of the last write to a file, in milliseconds. A rename does not change it. */
+    long lastModifiedMillis(Path file) throws IOException;
+
     /** Creates a directory with its parents; does nothing if it exists. */
     void createDirectories(Path directory) throws IOException;
 

@@ -82,6 +82,11 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public long lastModifiedMillis(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
+    }
+
+    @Override
     public void createDirectories(Path directory) throws IOException {
         // Mostly it is there, which the JDK finds out by an exception: at a start, once for each partition.
         if (Files.isDirectory(directory)) {

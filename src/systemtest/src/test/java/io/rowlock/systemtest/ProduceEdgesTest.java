@@ -27,16 +27,13 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
-import org.apache.kafka.common.message.ProduceRequestData.TopicProduceDataCollection;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -188,9 +185,12 @@ class ProduceEdgesTest {
                         .in(7),
                 edge("one in the future, behind a header that lies", lying, late)
                         .on("message.timestamp.after.max.ms", "600000"),
-                // Under the defaults the header is believed, so that no record has to be decoded.
-                edge("one in the future, behind a header that lies", lying, late)
-                        .butHere(ACCEPTED),
+                edge("one in the future, behind a header that lies", lying, late),
+                edge(
+                        "one in the future, compressed, without a max timestamp",
+                        sealed(RawBatches.of(Compression.gzip().build(), record(NOW), record(NOW + 2 * HOUR))
+                                .putLong(MAX_TIMESTAMP, -1)),
+                        late),
                 edge("one in the past", plain(record(NOW), record(NOW - HOUR), record(NOW)), late)
                         .on("message.timestamp.before.max.ms", "1800000"),
                 edge(
@@ -242,6 +242,12 @@ class ProduceEdgesTest {
                         .on("compression.type", "gzip"),
                 changed("a record of no bytes", b -> b.put(RECORDS, (byte) 0), INVALID)
                         .on("compression.type", "gzip"),
+                changed("a record numbered wrongly", b -> b.put(RECORDS + 3, (byte) 10), ACCEPTED),
+                changed("a record of no bytes", b -> b.put(RECORDS, (byte) 0), INVALID),
+                changed(
+                        "fewer records than the header says",
+                        b -> b.putInt(COUNT, 4).putInt(LAST_OFFSET_DELTA, 3),
+                        INVALID),
                 // Kafka fails with it; here it is refused.
                 changed("what is no gzip", b -> b.putShort(ATTRIBUTES, (short) 1), "UNKNOWN_SERVER_ERROR start=0")
                         .on("compression.type", "lz4")
@@ -295,17 +301,9 @@ class ProduceEdgesTest {
                 .setRecords(MemoryRecords.readableRecords(records.duplicate()));
     }
 
-    private static ProduceRequest request(int version, int acks, TopicProduceData topic) {
-        ProduceRequestData data = new ProduceRequestData()
-                .setAcks((short) acks)
-                .setTimeoutMs(60_000)
-                .setTopicData(new TopicProduceDataCollection(List.of(topic).iterator()));
-        return new ProduceRequest(data, (short) version);
-    }
-
     private static @Nullable ProduceResponse send(ServerProcess server, int version, int acks, TopicProduceData topic) {
         try (RawApi api = new RawApi(server)) {
-            return (ProduceResponse) api.tryAsk(request(version, acks, topic));
+            return (ProduceResponse) api.tryAsk(RawBatches.request(version, acks, topic));
         }
     }
 
@@ -343,15 +341,15 @@ class ProduceEdgesTest {
                 plain(withoutKey(NOW)),
                 sealed(three().putShort(ATTRIBUTES, (short) 0x20)))) {
             try (RawApi api = new RawApi(server)) {
-                api.send(request(VERSION, 0, inTopic(topic, batch(0, refused))));
-                assertThat(api.tryAsk(request(VERSION, -1, inTopic(topic, batch(0, three())))))
+                api.send(RawBatches.request(VERSION, 0, inTopic(topic, batch(0, refused))));
+                assertThat(api.tryAsk(RawBatches.request(VERSION, -1, inTopic(topic, batch(0, three())))))
                         .isNull();
             }
         }
         try (RawApi api = new RawApi(server)) {
-            api.send(request(VERSION, 0, inTopic(topic, batch(0, three()))));
+            api.send(RawBatches.request(VERSION, 0, inTopic(topic, batch(0, three()))));
             ProduceResponse next =
-                    (ProduceResponse) api.tryAsk(request(VERSION, -1, inTopic(topic, batch(0, three()))));
+                    (ProduceResponse) api.tryAsk(RawBatches.request(VERSION, -1, inTopic(topic, batch(0, three()))));
             assertThat(one(next).errorCode()).isZero();
         }
     }

@@ -1,10 +1,15 @@
 package io.rowlock.systemtest;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceDataCollection;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ProduceRequest;
 
 /** Record batches as bytes, to be changed where no producer would. */
 final class RawBatches {
@@ -55,6 +60,14 @@ final class RawBatches {
         CRC32C crc = new CRC32C();
         crc.update(batch.duplicate().position(ATTRIBUTES));
         return batch.putInt(CRC, (int) crc.getValue());
+    }
+
+    static ProduceRequest request(int version, int acks, TopicProduceData topic) {
+        ProduceRequestData data = new ProduceRequestData()
+                .setAcks((short) acks)
+                .setTimeoutMs(60_000)
+                .setTopicData(new TopicProduceDataCollection(List.of(topic).iterator()));
+        return new ProduceRequest(data, (short) version);
     }
 
     private static ByteBuffer copy(MemoryRecords records) {

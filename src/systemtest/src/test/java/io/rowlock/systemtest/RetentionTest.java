@@ -12,13 +12,16 @@ import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -36,12 +39,20 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records that are deleted: by age, by size and on request, on a node that looks for them often and is killed in between. */
 class RetentionTest {
@@ -127,6 +138,41 @@ class RetentionTest {
 
     private static TopicPartition topic(String stem, Map<String, String> configs) {
         return new TopicPartition(Clients.topic(server, stem, 1, configs), 0);
+    }
+
+    /** Sarama sent max timestamp -1. Other clients have sent the first or the last record's timestamp. */
+    @ParameterizedTest
+    @CsvSource({"none, false", "none, true", "gzip, false", "gzip, true", "zstd, false"})
+    void aWrongMaxTimestampHidesNoRecordFromRetentionOrSearch(String codec, boolean claimsFirst) {
+        long now = System.currentTimeMillis();
+        long old = now - Duration.ofDays(8).toMillis();
+        TopicPartition partition = topic("wrong-header", Map.of());
+        SimpleRecord[] records = new SimpleRecord[10];
+        Arrays.setAll(records, i -> RawBatches.record(i == 0 ? old : now));
+        produce(partition, RawBatches.plain(RawBatches.record(old)));
+        try (Admin admin = Clients.admin(server)) {
+            Wait.until("the old record is deleted", () -> earliest(admin, partition) == 1);
+            ByteBuffer batch = RawBatches.of(Compression.of(codec).build(), records);
+            produce(partition, RawBatches.sealed(batch.putLong(RawBatches.MAX_TIMESTAMP, claimsFirst ? old : -1)));
+            // The second deletion in another topic proves that a whole retention check came after the batch.
+            TopicPartition witness = topic("witness", Map.of());
+            for (long end : List.of(1L, 2L)) {
+                produce(witness, RawBatches.plain(RawBatches.record(old)));
+                Wait.until("a retention check ran", () -> earliest(admin, witness) == end);
+            }
+            assertThat(earliest(admin, partition)).isEqualTo(1);
+            assertThat(offset(admin, partition, OffsetSpec.forTimestamp(now))).isEqualTo(2);
+            assertThat(offset(admin, partition, OffsetSpec.maxTimestamp())).isEqualTo(2);
+        }
+    }
+
+    private static void produce(TopicPartition partition, ByteBuffer batch) {
+        TopicProduceData data = new TopicProduceData()
+                .setName(partition.topic())
+                .setPartitionData(List.of(new PartitionProduceData().setRecords(MemoryRecords.readableRecords(batch))));
+        try (RawApi api = new RawApi(server)) {
+            assertThat(api.ask(RawBatches.request(12, -1, data)).errorCounts()).containsOnlyKeys(Errors.NONE);
+        }
     }
 
     @Test

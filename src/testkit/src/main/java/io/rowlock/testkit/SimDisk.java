@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ public final class SimDisk implements Disk {
     private final SyncGate gate = new SyncGate();
     private DiskFaults faults = DiskFaults.NONE;
     private @Nullable SimClock stallClock;
+    private LongSupplier wallMillis = () -> 0;
     private Duration longestStall = Duration.ZERO;
     private long capacityBytes = Long.MAX_VALUE;
     private long operationsUntilCrash = Long.MAX_VALUE;
@@ -59,6 +61,11 @@ public final class SimDisk implements Disk {
         SimDisk copy = new SimDisk(seed, tree.copy());
         copy.powerLosses = powerLosses;
         return copy;
+    }
+
+    /** Takes modification times from this clock. Without one they are all 0. */
+    public synchronized void useClock(SimClock clock) {
+        wallMillis = clock::wallMillis;
     }
 
     /** Lets operations fail from now on. */
@@ -169,7 +176,9 @@ public final class SimDisk implements Disk {
         SimNode node = tree.find(file);
         if (node == null) {
             requireRoom();
-            node = new SimNode.File();
+            SimNode.File created = new SimNode.File();
+            created.setModifiedMillis(wallMillis.getAsLong());
+            node = created;
             tree.add(file, node);
         }
         return new SimDiskFile(this, SimTree.asFile(node, file), file, true, incarnation);
@@ -203,6 +212,12 @@ public final class SimDisk implements Disk {
     public synchronized boolean exists(Path path) throws IOException {
         operate();
         return tree.find(path) != null;
+    }
+
+    @Override
+    public synchronized long lastModifiedMillis(Path file) throws IOException {
+        operate();
+        return tree.file(file).modifiedMillis();
     }
 
     @Override
@@ -362,6 +377,7 @@ public final class SimDisk implements Disk {
             throw new IOException("simulated failure of a write");
         }
         file.write(position, bytes);
+        file.setModifiedMillis(wallMillis.getAsLong());
     }
 
     /** Waits outside of the monitor where syncs are held. */

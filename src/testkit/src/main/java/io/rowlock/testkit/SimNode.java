@@ -98,6 +98,7 @@ abstract sealed class SimNode {
         private SimBytes content;
         private final SimBytes durable;
         private final UnsyncedWrites pending = new UnsyncedWrites();
+        private long modifiedMillis;
 
         File() {
             this(new SimBytes(), new SimBytes());
@@ -106,6 +107,14 @@ abstract sealed class SimNode {
         private File(SimBytes content, SimBytes durable) {
             this.content = content;
             this.durable = durable;
+        }
+
+        long modifiedMillis() {
+            return modifiedMillis;
+        }
+
+        void setModifiedMillis(long millis) {
+            modifiedMillis = millis;
         }
 
         @Override

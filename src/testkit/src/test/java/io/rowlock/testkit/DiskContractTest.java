@@ -42,6 +42,10 @@ class DiskContractTest {
     class Simulated extends Contract {
         private final SimDisk disk = new SimDisk(1);
 
+        Simulated() {
+            disk.useClock(new SimClock());
+        }
+
         @Override
         Disk disk() {
             return disk;
@@ -59,6 +63,18 @@ class DiskContractTest {
         abstract Disk disk();
 
         abstract Path root() throws IOException;
+
+        @Test
+        void aRenameKeepsTheModificationTime() throws IOException {
+            disk().replace(root().resolve("f"), new byte[1]);
+            long written = disk().lastModifiedMillis(root().resolve("f"));
+            disk().move(root().resolve("f"), root().resolve("g"));
+            assertThat(disk().lastModifiedMillis(root().resolve("g")))
+                    .isEqualTo(written)
+                    .isPositive();
+            assertThatThrownBy(() -> disk().lastModifiedMillis(root().resolve("f")))
+                    .isInstanceOf(NoSuchFileException.class);
+        }
 
         @Test
         void writesAndReadsAtPositions() throws IOException {

@@ -85,7 +85,8 @@ public final class BrokerConfigs {
     /** Rowlock's own. */
     public static final Setting RECORD_VALIDATION = Setting.named("record.validation", STRING, "header")
             .taking(oneOf("header", "full"))
-            .saying("How much of a produced batch is checked: its header and checksum, or every record in it too.");
+            .saying(
+                    "Whether a compressed batch with a plausible header is accepted without decompressing it (header), or not (full). The records of uncompressed batches are always validated.");
 
     public static final Setting PRODUCER_ID_EXPIRATION_MS = Setting.named("producer.id.expiration.ms", INT, "86400000")
             .taking(atLeast(1))

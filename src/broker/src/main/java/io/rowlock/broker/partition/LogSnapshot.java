@@ -2,6 +2,7 @@ package io.rowlock.broker.partition;
 
 import io.rowlock.log.CleanableLog;
 import io.rowlock.log.EpochEnd;
+import io.rowlock.log.ExpiryCheck;
 import io.rowlock.log.LogDirectory.Checkpoint;
 import io.rowlock.log.LogView;
 import io.rowlock.log.PartitionLog;
@@ -67,8 +68,9 @@ public final class LogSnapshot {
     }
 
     /** See {@link LogView#firstKept}. Waits for the disk. */
-    long firstKept(RetentionConfig retention, long highWatermark, long nowMillis) throws IOException {
-        return view.firstKept(retention, highWatermark, nowMillis);
+    long firstKept(RetentionConfig retention, long highWatermark, long nowMillis, ExpiryCheck expiry)
+            throws IOException {
+        return view.firstKept(retention, highWatermark, nowMillis, expiry);
     }
 
     /** What of the log can be compacted. Waits for the disk. */

@@ -1,6 +1,9 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.log.ExpiryCheck;
+import io.rowlock.log.LogDirectory;
 import io.rowlock.log.RetentionConfig;
+import io.rowlock.log.ValidationMarker;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
@@ -11,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks from time to time for segments that are not kept any longer. What goes is decided on a pool thread from what the
@@ -25,27 +27,31 @@ public final class RetentionRounds {
     private static final System.Logger LOG = System.getLogger(RetentionRounds.class.getName());
 
     private final Partitions partitions;
+    private final LogDirectory directory;
     private final LogStarts starts;
     private final Clock clock;
     private final Scheduler scheduler;
-    private final Executor diskPool;
+    private final Executor readers;
     private final RetentionReporter reporter;
     private final Duration interval;
     private volatile boolean stopped;
 
+    /** @param readers a pool that may block on long reads */
     public RetentionRounds(
             Partitions partitions,
+            LogDirectory directory,
             LogStarts starts,
             Clock clock,
             Scheduler scheduler,
-            Executor diskPool,
+            Executor readers,
             RetentionReporter reporter,
             Duration interval) {
         this.partitions = partitions;
+        this.directory = directory;
         this.starts = starts;
         this.clock = clock;
         this.scheduler = scheduler;
-        this.diskPool = diskPool;
+        this.readers = readers;
         this.reporter = reporter;
         this.interval = interval;
     }
@@ -62,50 +68,63 @@ public final class RetentionRounds {
 
     private void round() {
         if (!stopped) {
-            diskPool.execute(() -> check(partitions.all().toList(), 0, new ArrayList<>()));
+            readers.execute(() -> new Round().checkFrom(0));
         }
     }
 
-    private void check(List<Partition> all, int from, List<CompletableFuture<Void>> changes) {
-        int to = Math.min(all.size(), from + PARTITIONS_PER_TASK);
-        for (Partition partition : all.subList(from, to)) {
-            CompletableFuture<Void> change = stopped ? null : check(partition);
-            if (change != null) {
-                changes.add(change);
-            }
-        }
-        if (to < all.size()) {
-            diskPool.execute(() -> check(all, to, changes));
-        } else {
-            CompletionStage<Void> done = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new));
-            done.thenComposeAsync(applied -> reporter.report(), diskPool).thenRun(this::endRound);
-        }
-    }
+    /** One pass over all partitions. Its tasks run one after the other. */
+    private final class Round {
+        private final List<Partition> all = partitions.all().toList();
+        private final long validatedSince = ValidationMarker.validatedSince(directory.disk(), directory.root());
+        private final List<CompletableFuture<Void>> changes = new ArrayList<>();
+        private boolean incomplete;
 
-    /** Has go what is not kept; null if there is nothing. The future never fails. */
-    private @Nullable CompletableFuture<Void> check(Partition partition) {
-        PartitionView view = partition.view();
-        LogSnapshot log = view.snapshot();
-        if (log == null) {
-            return null;
+        void checkFrom(int from) {
+            int to = Math.min(all.size(), from + PARTITIONS_PER_TASK);
+            for (Partition partition : all.subList(from, to)) {
+                if (!stopped) {
+                    check(partition);
+                }
+            }
+            if (to < all.size()) {
+                readers.execute(() -> checkFrom(to));
+            } else {
+                CompletionStage<Void> done = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new));
+                done.thenComposeAsync(applied -> reporter.report(), readers).thenRun(this::end);
+            }
         }
-        RetentionConfig retention = partition.settings().log().retention();
-        try {
-            long firstKept = log.firstKept(retention, view.highWatermark(), clock.wallMillis());
-            if (firstKept == log.firstSegmentOffset()) {
-                return null;
+
+        /** Starts deleting the segments that are not retained. The future that it adds never fails. */
+        private void check(Partition partition) {
+            PartitionView view = partition.view();
+            LogSnapshot log = view.snapshot();
+            if (log == null) {
+                return;
             }
-            return starts.dropSegmentsBefore(partition, log, firstKept)
-                    .toCompletableFuture()
-                    .exceptionally(failure -> {
-                        tell(partition, failure);
-                        return null;
-                    });
-        } catch (IOException | RuntimeException e) {
-            if (partition.view().snapshot() == log) {
-                tell(partition, e);
+            RetentionConfig retention = partition.settings().log().retention();
+            ExpiryCheck expiry = new ExpiryCheck(validatedSince);
+            try {
+                long firstKept = log.firstKept(retention, view.highWatermark(), clock.wallMillis(), expiry);
+                incomplete |= expiry.isIncomplete();
+                if (firstKept != log.firstSegmentOffset()) {
+                    changes.add(starts.dropSegmentsBefore(partition, log, firstKept)
+                            .toCompletableFuture()
+                            .exceptionally(failure -> {
+                                tell(partition, failure);
+                                return null;
+                            }));
+                }
+            } catch (IOException | RuntimeException e) {
+                if (partition.view().snapshot() == log) {
+                    tell(partition, e);
+                }
             }
-            return null;
+        }
+
+        private void end() {
+            if (!stopped) {
+                start(incomplete ? Duration.ZERO : interval);
+            }
         }
     }
 
@@ -116,11 +135,5 @@ public final class RetentionRounds {
                 "Cannot delete old records of partition {0}: {1}. The next round tries again.",
                 partition.key(),
                 cause == null ? failure : cause.getMessage());
-    }
-
-    private void endRound() {
-        if (!stopped) {
-            start(interval);
-        }
     }
 }

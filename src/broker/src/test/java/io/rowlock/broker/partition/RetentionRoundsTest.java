@@ -2,6 +2,7 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ForwardingStore;
 import io.rowlock.broker.cluster.InMemoryMetadataStore;
@@ -14,6 +15,8 @@ import io.rowlock.log.ReadResult;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.ReadResult.OffsetOutOfRange;
 import io.rowlock.log.RetentionConfig;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.DiskFaults;
 import io.rowlock.testkit.SimClock;
 import java.io.IOException;
@@ -104,6 +107,19 @@ class RetentionRoundsTest {
         append(partition, 1);
         assertThat(log(partition).endOffset()).isEqualTo(4);
         node.assertNoBufferLeaks();
+    }
+
+    @Test
+    void aStoredHeaderThatUnderstatesItsRecordsDeletesNothingEarly() throws IOException {
+        node.retention = ONE_HOUR;
+        Partition partition = start();
+        ByteBuf batch = SimulatedPartitions.batch(1);
+        new RecordBatch(batch).setTimestamp(TimestampType.CREATE_TIME, 1);
+        node.append(partition, SimulatedPartitions.ALL, batch);
+        node.pass(Duration.ofMinutes(60));
+        assertThat(log(partition).startOffset()).isZero();
+        node.pass(SimulatedPartitions.RETENTION_INTERVAL);
+        assertThat(log(partition).startOffset()).isEqualTo(1);
     }
 
     @Test

@@ -143,6 +143,7 @@ public final class SimulatedPartitions {
 
     /** A process starts; the metadata comes with the first {@link #assign}. */
     public void start() throws IOException {
+        disk.useClock(clock);
         LogDirectory opened = LogDirectory.open(new LogEnvironment(disk, clock, random), ROOT);
         PartitionLogs logs = new PartitionLogs(
                 opened,
@@ -192,6 +193,7 @@ public final class SimulatedPartitions {
         logStarts = starts;
         rounds = new RetentionRounds(
                 fresh,
+                opened,
                 starts,
                 clock,
                 scheduler,

@@ -32,12 +32,43 @@ public record RecordsValidator(
 
     private static final int FIRST_BUFFER_BYTES = 4 * 1024;
 
-    /** Whether {@link #open} has to decide about this batch, whose header is valid: opening it costs much more than that. */
-    public boolean mustOpen(RecordBatch batch, long nowMillis) {
-        return keyRequired
-                || timestamps.areSet()
-                || (compression != null && batch.compressionType() != compression.type())
-                || timestamps.doubt(batch, nowMillis);
+    /**
+     * The fast path, for event loops. Walks the records of an uncompressed batch and corrects its header's max timestamp. Accepts
+     * a compressed batch on its header if that is plausible and the topic has no rule that needs the records.
+     *
+     * @param batch whose header is valid
+     * @param decompressAll whether no compressed batch is accepted on its header
+     * @return false if {@link #open} has to decide
+     */
+    public boolean acceptInPlace(RecordBatch batch, long nowMillis, boolean decompressAll) {
+        if (batch.timestampType() == TimestampType.LOG_APPEND_TIME
+                || (compression != null && batch.compressionType() != compression.type())) {
+            return false;
+        }
+        return batch.compressionType() == CompressionType.NONE
+                ? acceptUncompressed(batch, nowMillis)
+                : !decompressAll && !keyRequired && timestamps.trustHeader(batch, nowMillis);
+    }
+
+    private boolean acceptUncompressed(RecordBatch batch, long nowMillis) {
+        UncompressedRecords records = new UncompressedRecords(batch);
+        long baseTimestamp = batch.baseTimestamp();
+        long maxTimestamp = RecordBatch.NO_TIMESTAMP;
+        for (int left = batch.count(); left > 0; left--) {
+            if (!records.next() || (keyRequired && !records.hasKey())) {
+                return false;
+            }
+            long timestamp = baseTimestamp + records.timestampDelta();
+            if (!timestamps.allow(timestamp, nowMillis)) {
+                return false;
+            }
+            maxTimestamp = Math.max(maxTimestamp, timestamp);
+        }
+        if (!records.atEnd()) {
+            return false;
+        }
+        batch.setTimestamp(TimestampType.CREATE_TIME, maxTimestamp);
+        return true;
     }
 
     /**

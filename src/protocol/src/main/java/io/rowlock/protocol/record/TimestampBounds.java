@@ -14,25 +14,32 @@ public record TimestampBounds(TimestampType type, long maxMillisBefore, long max
     /** Kafka's default of {@code message.timestamp.after.max.ms}, which every topic has that says nothing: an hour. */
     private static final long USUAL_AFTER = 3_600_000;
 
+    /** How far a trusted max timestamp may be from the broker's clock. */
+    private static final long TRUSTED_DISTANCE_MILLIS = 60_000;
+
     /**
-     * Whether every record is to be looked at, because someone set a bound. Under the defaults the header tells enough: no
-     * record can be too old, and its largest timestamp is the one that retention and searches go by.
+     * Whether a compressed batch can be accepted without reading its records' timestamps. That needs the default bounds, and a
+     * max timestamp that is current and consistent with the first record's.
      */
-    boolean areSet() {
-        return type == TimestampType.CREATE_TIME
-                && (maxMillisBefore != Long.MAX_VALUE
-                        || (maxMillisAfter != USUAL_AFTER && maxMillisAfter != Long.MAX_VALUE));
+    boolean trustHeader(RecordBatch batch, long nowMillis) {
+        if (type == TimestampType.LOG_APPEND_TIME) {
+            return true;
+        }
+        boolean defaultBounds = maxMillisBefore == Long.MAX_VALUE
+                && (maxMillisAfter == USUAL_AFTER || maxMillisAfter == Long.MAX_VALUE);
+        long base = batch.baseTimestamp();
+        long max = batch.maxTimestamp();
+        return defaultBounds
+                && base >= 0
+                && (batch.count() == 1 ? max == base : max >= base)
+                && Math.abs(nowMillis - max) <= TRUSTED_DISTANCE_MILLIS;
     }
 
-    /** Whether the header gives a reason to look at every record. */
-    boolean doubt(RecordBatch batch, long nowMillis) {
-        return batch.timestampType() == TimestampType.LOG_APPEND_TIME
-                || (type == TimestampType.CREATE_TIME
-                        && (isStrange(batch.baseTimestamp(), nowMillis) || isStrange(batch.maxTimestamp(), nowMillis)));
-    }
-
-    private boolean isStrange(long timestamp, long nowMillis) {
-        return timestamp != RecordBatch.NO_TIMESTAMP && (timestamp < 0 || isOutOfBounds(timestamp, nowMillis));
+    /** Whether a record may have this create time. */
+    boolean allow(long timestamp, long nowMillis) {
+        return type == TimestampType.LOG_APPEND_TIME
+                || timestamp == RecordBatch.NO_TIMESTAMP
+                || !isOutOfBounds(timestamp, nowMillis);
     }
 
     /** Differences as Kafka takes them, also where they overflow. */

@@ -54,44 +54,6 @@ class RecordsValidatorTest {
     }
 
     @Test
-    void opensOnlyWhatItMust() {
-        RecordBatch batch = new RecordBatch(batch(CompressionType.LZ4, NOW));
-        assertThat(validator(MAX_BYTES, USUAL, false, null).mustOpen(batch, NOW))
-                .isFalse();
-        assertThat(validator(MAX_BYTES, USUAL, true, null).mustOpen(batch, NOW)).isTrue();
-        assertThat(validator(MAX_BYTES, BOUNDED, false, null).mustOpen(batch, NOW))
-                .isTrue();
-        TimestampBounds appendTime = new TimestampBounds(TimestampType.LOG_APPEND_TIME, BEFORE, AFTER);
-        assertThat(validator(MAX_BYTES, appendTime, false, null).mustOpen(batch, NOW))
-                .isFalse();
-        TimestampBounds none = new TimestampBounds(TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE);
-        assertThat(validator(MAX_BYTES, none, false, null).mustOpen(batch, NOW)).isFalse();
-        for (CompressionType codec : CompressionType.values()) {
-            assertThat(validator(MAX_BYTES, USUAL, false, Compression.byDefault(codec))
-                            .mustOpen(batch, NOW))
-                    .isEqualTo(codec != CompressionType.LZ4);
-        }
-    }
-
-    @Test
-    void aHeaderGivesReasonToLookAtItsRecords() {
-        RecordsValidator usual = validator(MAX_BYTES, USUAL, false, null);
-        assertThat(usual.mustOpen(new RecordBatch(batch(CompressionType.NONE, NOW + 3_600_000)), NOW))
-                .isFalse();
-        assertThat(usual.mustOpen(new RecordBatch(batch(CompressionType.NONE, NOW + 3_600_001)), NOW))
-                .isTrue();
-        assertThat(usual.mustOpen(new RecordBatch(batch(CompressionType.NONE, -1)), NOW))
-                .isFalse();
-        assertThat(usual.mustOpen(new RecordBatch(batch(CompressionType.NONE, -2)), NOW))
-                .isTrue();
-        ByteBuf appendTime = new RecordBatchBuilder(CompressionType.NONE)
-                .timestampType(TimestampType.LOG_APPEND_TIME)
-                .add(NOW, null, null)
-                .build();
-        assertThat(usual.mustOpen(new RecordBatch(appendTime), NOW)).isTrue();
-    }
-
-    @Test
     void boundsTimestamps() {
         assertThat(at(NOW - BEFORE)).isEqualTo(Valid.VALID);
         assertThat(at(NOW - BEFORE + 1)).isEqualTo(Valid.VALID);

@@ -24,7 +24,6 @@ import io.rowlock.protocol.record.BatchValidation.Rewritten;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchValidator;
-import io.rowlock.protocol.record.RecordsValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,14 +46,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final Partitions partitions;
     private final Clock clock;
     private final BatchOpener opener;
-    private final boolean opensEveryBatch;
+    private final boolean decompressAll;
 
-    /** @param opensEveryBatch {@code record.validation=full}: whether every record is looked at, as Apache Kafka does */
-    public ProduceHandler(Partitions partitions, Clock clock, BatchOpener opener, boolean opensEveryBatch) {
+    /** @param decompressAll {@code record.validation=full}: whether every compressed batch is decompressed, as in Kafka */
+    public ProduceHandler(Partitions partitions, Clock clock, BatchOpener opener, boolean decompressAll) {
         this.partitions = partitions;
         this.clock = clock;
         this.opener = opener;
-        this.opensEveryBatch = opensEveryBatch;
+        this.decompressAll = decompressAll;
     }
 
     @Override
@@ -138,10 +137,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             refuseAppend(partition, answer, invalid);
             return;
         }
-        RecordsValidator rules = partition.settings().records();
-        boolean open = opensEveryBatch || rules.mustOpen(batch, clock.wallMillis());
         ProduceLane lane = context.attachment(ProduceLane.class, ProduceLane::new);
-        if (open) {
+        if (!partition.settings().records().acceptInPlace(batch, clock.wallMillis(), decompressAll)) {
             open(
                     context,
                     partition,
