@@ -8,7 +8,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Where nodes agree on who leads partitions and who is in sync, beside {@link MetadataStore} and in the same store. Each
- * method is one transaction and one change of metadata, and has compare-and-set in it: whoever was deposed changes nothing.
+ * transaction is one change of metadata, and has compare-and-set in it: whoever was deposed changes nothing. Methods that take
+ * many partitions may commit them in {@linkplain WriteBatches batches}.
  * Any node may call any of them; there is no controller.
  *
  * <p>Thread-safe, never blocks. As with {@link MetadataStore}, {@link MetadataUnavailableException} says nothing about the

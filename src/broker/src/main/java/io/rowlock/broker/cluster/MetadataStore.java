@@ -6,8 +6,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where the cluster's metadata is agreed on: PostgreSQL in a running node, memory in tests. Every method is one
- * transaction; when its stage completes, what it returns is committed.
+ * Where the cluster's metadata is agreed on: PostgreSQL in a running node, memory in tests. When a method's
+ * stage completes, what it returns is committed.
+ *
+ * <p>A method is one transaction, unless it takes many topics, resources or partitions. The store may commit those in
+ * {@linkplain WriteBatches batches}, between which other writers run in the order of their {@link WritePriority}. Each item is
+ * atomic, but a call that fails may have committed some items.
  *
  * <p>Thread-safe, never blocks. A stage that fails with {@link MetadataUnavailableException} says nothing about the
  * outcome: the transaction may have committed and its answer been lost, so callers ask again in a way that is safe to

@@ -1,5 +1,7 @@
 package io.rowlock.broker.cluster;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,5 +14,16 @@ public record ReassignmentResult(Map<PartitionId, ReassignmentOutcome> outcomes,
 
     public ReassignmentResult {
         outcomes = Map.copyOf(outcomes);
+    }
+
+    /** Combines the results of the batches of one call. */
+    public static ReassignmentResult merge(List<ReassignmentResult> batches) {
+        Map<PartitionId, ReassignmentOutcome> outcomes = new HashMap<>();
+        long version = 0;
+        for (ReassignmentResult batch : batches) {
+            outcomes.putAll(batch.outcomes());
+            version = Math.max(version, batch.version());
+        }
+        return new ReassignmentResult(outcomes, version);
     }
 }

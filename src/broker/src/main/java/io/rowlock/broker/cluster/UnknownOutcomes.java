@@ -2,9 +2,9 @@ package io.rowlock.broker.cluster;
 
 import io.rowlock.ports.Clock;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnknownOutcomes<V> {
 
-    public static final int ENTRIES_MAX = 1_000;
+    /** Twice the topics of the largest CreateTopics request: a failed call may have committed any of its batches. */
+    public static final int ENTRIES_MAX = 20_000;
 
     /** As long as an admin client tries by default (its {@code default.api.timeout.ms}), and a bit. */
     public static final Duration KEPT = Duration.ofSeconds(90);
@@ -22,30 +23,32 @@ public final class UnknownOutcomes<V> {
     private record Entry<V>(V value, long untilNanos) {}
 
     private final Clock clock;
-    private final Map<String, Entry<V>> entries = new ConcurrentHashMap<>();
+    /** Oldest first. */
+    private final Map<String, Entry<V>> entries = new LinkedHashMap<>();
 
     public UnknownOutcomes(Clock clock) {
         this.clock = clock;
     }
 
     /** Keeps what a client is to find that tries the change of {@code name} again. */
-    public void remember(String name, V value) {
-        if (entries.size() >= ENTRIES_MAX) {
-            entries.entrySet().stream()
-                    .min(Comparator.comparingLong(entry -> entry.getValue().untilNanos() - clock.monotonicNanos()))
-                    .ifPresent(oldest -> entries.remove(oldest.getKey(), oldest.getValue()));
+    public synchronized void remember(String name, V value) {
+        long now = clock.monotonicNanos();
+        entries.remove(name);
+        Iterator<Entry<V>> oldest = entries.values().iterator();
+        while (oldest.hasNext() && (oldest.next().untilNanos() - now <= 0 || entries.size() >= ENTRIES_MAX)) {
+            oldest.remove();
         }
-        entries.put(name, new Entry<>(value, clock.monotonicNanos() + KEPT.toNanos()));
+        entries.put(name, new Entry<>(value, now + KEPT.toNanos()));
     }
 
     /** What was kept of that name; null if nothing was, or too long ago. */
-    public @Nullable V find(String name) {
+    public synchronized @Nullable V find(String name) {
         Entry<V> entry = entries.get(name);
         return entry == null || entry.untilNanos() - clock.monotonicNanos() <= 0 ? null : entry.value();
     }
 
     /** The outcome is known, or told. */
-    public void forget(String name) {
+    public synchronized void forget(String name) {
         entries.remove(name);
     }
 }

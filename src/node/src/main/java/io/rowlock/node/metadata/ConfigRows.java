@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.AlterConfigsResult;
 import io.rowlock.broker.cluster.ConfigChange;
 import io.rowlock.broker.cluster.ConfigChange.Decision;
 import io.rowlock.broker.cluster.ConfigResource;
+import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -16,10 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Changes settings within one transaction, which holds the cluster's lock: nobody else changes any meanwhile. */
 final class ConfigRows {
+
+    static final String TOPIC = "topic";
 
     private static final String BROKER = "broker";
     /** The name of the rows that hold for all nodes. */
@@ -27,22 +29,37 @@ final class ConfigRows {
 
     private static final String BROKER_CONFIGS = "SELECT name, key, value FROM rowlock.config WHERE kind = 'broker'";
 
-    private static final String TOPIC_ID = "SELECT topic_id FROM rowlock.topic WHERE name = ?";
+    private static final String TOPIC_CONFIGS = """
+            SELECT t.name, t.topic_id, c.key, c.value
+            FROM rowlock.topic AS t
+            LEFT JOIN rowlock.config AS c ON c.kind = 'topic' AND c.name = t.name
+            WHERE t.name = ANY (?)
+            """;
 
-    private static final String CONFIGS = "SELECT key, value FROM rowlock.config WHERE kind = ? AND name = ?";
-
-    private static final String DELETE = "DELETE FROM rowlock.config WHERE kind = ? AND name = ? AND key = ?";
+    private static final String DELETE = """
+            DELETE FROM rowlock.config
+            WHERE (kind, name, key) IN (SELECT * FROM unnest(?::text[], ?::text[], ?::text[]))
+            """;
 
     private static final String PUT = """
             INSERT INTO rowlock.config (kind, name, key, value)
-            VALUES (?, ?, ?, ?)
+            SELECT * FROM unnest(?::text[], ?::text[], ?::text[], ?::text[])
             ON CONFLICT (kind, name, key) DO UPDATE SET value = excluded.value, changed_at = clock_timestamp()
             """;
+
+    private record Key(String kind, String name, String key) {}
+
+    private record TopicState(UUID id, Map<String, String> configs) {}
 
     private final Connection connection;
     private final ClusterLock cluster;
     private final Set<UUID> topics = new HashSet<>();
     private final Set<ConfigResource> brokers = new HashSet<>();
+    private final Map<String, TopicState> topicsByName = new HashMap<>();
+    /** Rows to write when all changes are decided. A key is in at most one of the two. */
+    private final Map<Key, String> toPut = new HashMap<>();
+
+    private final Set<Key> toDelete = new HashSet<>();
     private BrokerOverrides overrides;
 
     ConfigRows(Connection connection, ClusterLock cluster) throws SQLException {
@@ -75,7 +92,17 @@ final class ConfigRows {
         return name.matches("0|[1-9][0-9]{0,9}") && Long.parseLong(name) <= Integer.MAX_VALUE;
     }
 
+    /** Writes the configs of new topics. */
+    static void insert(Connection connection, List<NewTopic> topics) throws SQLException {
+        Map<Key, String> rows = new HashMap<>();
+        for (NewTopic topic : topics) {
+            topic.configs().forEach((key, value) -> rows.put(new Key(TOPIC, topic.name(), key), value));
+        }
+        put(connection, rows);
+    }
+
     List<AlterConfigsResult> alter(List<ConfigChange> changes) throws SQLException {
+        readTopics(changes);
         List<AlterConfigsResult> results = new ArrayList<>(changes.size());
         for (ConfigChange change : changes) {
             results.add(
@@ -84,28 +111,31 @@ final class ConfigRows {
                             : alterBroker(change));
         }
         if (!topics.isEmpty() || !brokers.isEmpty()) {
+            delete(connection, toDelete);
+            put(connection, toPut);
             cluster.commit(connection, new ChangedRows().topics(topics).brokerConfigs(!brokers.isEmpty()));
         }
         return results;
     }
 
-    private AlterConfigsResult alterTopic(String name, ConfigChange.Edit edit) throws SQLException {
-        UUID id = topicId(name);
-        if (id == null) {
+    private AlterConfigsResult alterTopic(String name, ConfigChange.Edit edit) {
+        TopicState topic = topicsByName.get(name);
+        if (topic == null) {
             return new AlterConfigsResult.UnknownTopic();
         }
-        Map<String, String> current = configs(ConfigEntity.TOPIC, name);
-        Decision decision = edit.decide(current, overrides);
+        Decision decision = edit.decide(topic.configs(), overrides);
         if (decision instanceof Decision.Refuse refusal) {
             return new AlterConfigsResult.Refused(refusal);
         }
-        if (write(ConfigEntity.TOPIC, name, current, ((Decision.Become) decision).configs())) {
-            topics.add(id);
+        Map<String, String> next = ((Decision.Become) decision).configs();
+        if (stage(TOPIC, name, topic.configs(), next)) {
+            topicsByName.put(name, new TopicState(topic.id(), next));
+            topics.add(topic.id());
         }
-        return altered(topics.contains(id));
+        return altered(topics.contains(topic.id()));
     }
 
-    private AlterConfigsResult alterBroker(ConfigChange change) throws SQLException {
+    private AlterConfigsResult alterBroker(ConfigChange change) {
         ConfigResource resource = change.resource();
         Map<String, String> current = ConfigResource.brokerConfigs(resource, overrides);
         Decision decision = change.edit().decide(current, overrides);
@@ -114,7 +144,7 @@ final class ConfigRows {
         }
         Map<String, String> next = ((Decision.Become) decision).configs();
         String name = resource instanceof ConfigResource.Node node ? Integer.toString(node.id()) : ALL_NODES;
-        if (write(BROKER, name, current, next)) {
+        if (stage(BROKER, name, current, next)) {
             overrides = ConfigResource.withBrokerConfigs(resource, overrides, next);
             brokers.add(resource);
         }
@@ -125,57 +155,71 @@ final class ConfigRows {
         return new AlterConfigsResult.Altered(now ? cluster.nextVersion() : cluster.version());
     }
 
-    private @Nullable UUID topicId(String name) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(TOPIC_ID)) {
-            select.setString(1, name);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? row.getObject(1, UUID.class) : null;
+    private void readTopics(List<ConfigChange> changes) throws SQLException {
+        List<String> names = new ArrayList<>();
+        for (ConfigChange change : changes) {
+            if (change.resource() instanceof ConfigResource.Topic topic) {
+                names.add(topic.name());
             }
         }
-    }
-
-    private Map<String, String> configs(String kind, String name) throws SQLException {
-        Map<String, String> configs = new HashMap<>();
-        try (PreparedStatement select = connection.prepareStatement(CONFIGS)) {
-            select.setString(1, kind);
-            select.setString(2, name);
+        try (PreparedStatement select = connection.prepareStatement(TOPIC_CONFIGS)) {
+            select.setArray(1, ClusterLock.array(connection, "text", names));
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
-                    configs.put(rows.getString(1), rows.getString(2));
+                    UUID id = rows.getObject(2, UUID.class);
+                    TopicState topic = topicsByName.computeIfAbsent(
+                            rows.getString(1), name -> new TopicState(id, new HashMap<>()));
+                    String key = rows.getString(3);
+                    if (key != null) {
+                        topic.configs().put(key, rows.getString(4));
+                    }
                 }
             }
         }
-        return configs;
     }
 
-    /** Returns whether anything is different now. */
-    private boolean write(String kind, String name, Map<String, String> current, Map<String, String> next)
+    /** Records the rows that differ; returns whether there are any. */
+    private boolean stage(String kind, String name, Map<String, String> current, Map<String, String> next) {
+        for (String key : current.keySet()) {
+            if (!next.containsKey(key)) {
+                Key row = new Key(kind, name, key);
+                toPut.remove(row);
+                toDelete.add(row);
+            }
+        }
+        next.forEach((key, value) -> {
+            if (!value.equals(current.get(key))) {
+                Key row = new Key(kind, name, key);
+                toDelete.remove(row);
+                toPut.put(row, value);
+            }
+        });
+        return !next.equals(current);
+    }
+
+    private static void delete(Connection connection, Set<Key> rows) throws SQLException {
+        if (!rows.isEmpty()) {
+            try (PreparedStatement delete = connection.prepareStatement(DELETE)) {
+                bindKeys(connection, delete, rows);
+                delete.executeUpdate();
+            }
+        }
+    }
+
+    private static void put(Connection connection, Map<Key, String> rows) throws SQLException {
+        if (!rows.isEmpty()) {
+            try (PreparedStatement put = connection.prepareStatement(PUT)) {
+                bindKeys(connection, put, rows.keySet());
+                put.setArray(4, ClusterLock.array(connection, "text", rows.values()));
+                put.executeUpdate();
+            }
+        }
+    }
+
+    private static void bindKeys(Connection connection, PreparedStatement statement, Set<Key> rows)
             throws SQLException {
-        if (next.equals(current)) {
-            return false;
-        }
-        try (PreparedStatement delete = connection.prepareStatement(DELETE);
-                PreparedStatement put = connection.prepareStatement(PUT)) {
-            for (String key : current.keySet()) {
-                if (!next.containsKey(key)) {
-                    addBatch(delete, kind, name, key);
-                }
-            }
-            for (Map.Entry<String, String> entry : next.entrySet()) {
-                if (!entry.getValue().equals(current.get(entry.getKey()))) {
-                    addBatch(put, kind, name, entry.getKey(), entry.getValue());
-                }
-            }
-            delete.executeBatch();
-            put.executeBatch();
-        }
-        return true;
-    }
-
-    private static void addBatch(PreparedStatement statement, String... values) throws SQLException {
-        for (int i = 0; i < values.length; i++) {
-            statement.setString(i + 1, values[i]);
-        }
-        statement.addBatch();
+        statement.setArray(1, ClusterLock.array(connection, "text", rows, Key::kind));
+        statement.setArray(2, ClusterLock.array(connection, "text", rows, Key::name));
+        statement.setArray(3, ClusterLock.array(connection, "text", rows, Key::key));
     }
 }

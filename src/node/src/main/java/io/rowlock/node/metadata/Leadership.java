@@ -63,36 +63,32 @@ final class Leadership {
         });
     }
 
-    Map<PartitionId, ElectionOutcome> elect(ElectionType type, Set<PartitionId> partitions) throws SQLException {
-        if (partitions.isEmpty()) {
-            return Map.of();
-        }
-        return MetadataTransaction.run(dataSource, (connection, cluster) -> {
-            LeadershipDecisions decisions = new LeadershipDecisions(NodeStandings.readWithSilences(connection));
-            Map<PartitionId, Row> now = PartitionUpdates.read(connection, partitions);
-            Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>();
-            Map<PartitionId, PartitionInfo> changed = new HashMap<>();
-            Set<PartitionId> recovering =
-                    type == ElectionType.UNCLEAN ? Recovery.among(connection, partitions) : Set.of();
-            for (PartitionId id : partitions) {
-                if (recovering.contains(id)) {
-                    outcomes.put(id, ElectionOutcome.NONE_ELIGIBLE);
-                    continue;
-                }
-                Row row = now.get(id);
-                Election election = decisions.elect(
-                        type,
-                        row == null ? null : row.partition(),
-                        row == null ? PartitionInfo.NO_LEADER : row.lastInSync());
-                outcomes.put(id, election.outcome());
-                PartitionInfo next = election.next();
-                if (next != null) {
-                    changed.put(id, next);
-                }
+    static Map<PartitionId, ElectionOutcome> elect(
+            Connection connection, ClusterLock cluster, ElectionType type, Set<PartitionId> partitions)
+            throws SQLException {
+        LeadershipDecisions decisions = new LeadershipDecisions(NodeStandings.readWithSilences(connection));
+        Map<PartitionId, Row> now = PartitionUpdates.read(connection, partitions);
+        Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>();
+        Map<PartitionId, PartitionInfo> changed = new HashMap<>();
+        Set<PartitionId> recovering = type == ElectionType.UNCLEAN ? Recovery.among(connection, partitions) : Set.of();
+        for (PartitionId id : partitions) {
+            if (recovering.contains(id)) {
+                outcomes.put(id, ElectionOutcome.NONE_ELIGIBLE);
+                continue;
             }
-            replace(connection, cluster, changed);
-            return outcomes;
-        });
+            Row row = now.get(id);
+            Election election = decisions.elect(
+                    type,
+                    row == null ? null : row.partition(),
+                    row == null ? PartitionInfo.NO_LEADER : row.lastInSync());
+            outcomes.put(id, election.outcome());
+            PartitionInfo next = election.next();
+            if (next != null) {
+                changed.put(id, next);
+            }
+        }
+        replace(connection, cluster, changed);
+        return outcomes;
     }
 
     /** See {@link LeadershipStore#testifySilent}. As long as nothing comes of it this holds up nobody. */
@@ -148,24 +144,23 @@ final class Leadership {
         });
     }
 
-    ReassignmentResult reassign(Map<PartitionId, Reassignment> wanted) throws SQLException {
-        return MetadataTransaction.run(dataSource, (connection, cluster) -> {
-            ReassignmentDecisions decisions = new ReassignmentDecisions(NodeStandings.read(connection));
-            Map<PartitionId, Row> now = PartitionUpdates.read(connection, wanted.keySet());
-            Map<PartitionId, ReassignmentOutcome> outcomes = new HashMap<>();
-            Map<PartitionId, PartitionInfo> changed = new HashMap<>();
-            wanted.forEach((id, asked) -> {
-                Row row = now.get(id);
-                ReassignmentDecisions.Decision decision = decisions.decide(asked, row == null ? null : row.partition());
-                outcomes.put(id, decision.outcome());
-                PartitionInfo next = decision.next();
-                if (next != null) {
-                    changed.put(id, next);
-                }
-            });
-            replace(connection, cluster, changed);
-            return new ReassignmentResult(outcomes, changed.isEmpty() ? cluster.version() : cluster.nextVersion());
+    static ReassignmentResult reassign(
+            Connection connection, ClusterLock cluster, Map<PartitionId, Reassignment> wanted) throws SQLException {
+        ReassignmentDecisions decisions = new ReassignmentDecisions(NodeStandings.read(connection));
+        Map<PartitionId, Row> now = PartitionUpdates.read(connection, wanted.keySet());
+        Map<PartitionId, ReassignmentOutcome> outcomes = new HashMap<>();
+        Map<PartitionId, PartitionInfo> changed = new HashMap<>();
+        wanted.forEach((id, asked) -> {
+            Row row = now.get(id);
+            ReassignmentDecisions.Decision decision = decisions.decide(asked, row == null ? null : row.partition());
+            outcomes.put(id, decision.outcome());
+            PartitionInfo next = decision.next();
+            if (next != null) {
+                changed.put(id, next);
+            }
         });
+        replace(connection, cluster, changed);
+        return new ReassignmentResult(outcomes, changed.isEmpty() ? cluster.version() : cluster.nextVersion());
     }
 
     private static void replace(Connection connection, ClusterLock cluster, Map<PartitionId, PartitionInfo> changed)

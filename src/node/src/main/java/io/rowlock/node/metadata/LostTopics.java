@@ -1,6 +1,7 @@
 package io.rowlock.node.metadata;
 
 import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.NewPartitions;
 import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.config.BrokerOverrides;
@@ -105,9 +106,12 @@ final class LostTopics {
     private void givePartitionsBack(TopicInfo topic) throws SQLException {
         List<List<Integer>> replicas =
                 topic.partitions().stream().map(PartitionInfo::replicas).toList();
-        int known = PartitionRows.count(connection, topic.id());
+        int known = PartitionRows.counts(connection, List.of(topic.id())).getOrDefault(topic.id(), 0);
         if (known < replicas.size()) {
-            PartitionRows.insert(connection, cluster, topic.id(), known, replicas.subList(known, replicas.size()));
+            PartitionRows.insert(
+                    connection,
+                    cluster,
+                    List.of(new NewPartitions(topic.id(), known, replicas.subList(known, replicas.size()))));
         }
     }
 
@@ -119,7 +123,7 @@ final class LostTopics {
             update.setObject(4, topic.id());
             update.executeUpdate();
         }
-        settings(ConfigEntity.TOPIC, topic.name(), topic.configs());
+        settings(ConfigRows.TOPIC, topic.name(), topic.configs());
     }
 
     private Array lists(TopicInfo topic, Function<PartitionInfo, List<Integer>> list) throws SQLException {

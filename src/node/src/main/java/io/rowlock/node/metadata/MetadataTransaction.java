@@ -1,5 +1,6 @@
 package io.rowlock.node.metadata;
 
+import io.rowlock.broker.cluster.WritePriority;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -14,7 +15,13 @@ final class MetadataTransaction {
 
     private MetadataTransaction() {}
 
+    /** Runs {@code change} with the priority of an election. */
     static <T> T run(DataSource dataSource, Change<T> change) throws SQLException {
-        return Transaction.run(dataSource, connection -> change.apply(connection, ClusterLock.take(connection)));
+        return run(dataSource, WritePriority.ELECTION, change);
+    }
+
+    static <T> T run(DataSource dataSource, WritePriority priority, Change<T> change) throws SQLException {
+        return Transaction.run(
+                dataSource, connection -> change.apply(connection, ClusterLock.take(connection, priority)));
     }
 }

@@ -1,14 +1,18 @@
 package io.rowlock.node.metadata;
 
+import io.rowlock.broker.cluster.NewPartitions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** New partitions: one statement for all of a topic. */
+/** New partitions: one statement for a batch of topics. */
 final class PartitionRows {
 
     /** Nodes that are known not to take part are not in sync, unless all are, since a new partition is empty. */
@@ -16,13 +20,13 @@ final class PartitionRows {
             INSERT INTO rowlock.topic_partition (
                 topic_id, partition_index, leader, replicas, in_sync_replicas, version)
             SELECT
-                ?,
-                ordinality - 1 + ?,
+                listed.topic_id,
+                listed.partition_index,
                 present.ids[1],
                 given.ids,
                 CASE WHEN present.ids = '{}' THEN given.ids ELSE present.ids END,
                 ?
-            FROM unnest(?) WITH ORDINALITY AS listed (replicas, ordinality)
+            FROM unnest(?::uuid[], ?::integer[], ?::text[]) AS listed (topic_id, partition_index, replicas)
             CROSS JOIN LATERAL (SELECT listed.replicas::integer[] AS ids) AS given
             CROSS JOIN LATERAL (
                 SELECT ARRAY(
@@ -36,20 +40,28 @@ final class PartitionRows {
             ) AS present
             """;
 
-    private static final String COUNT = "SELECT count(*) FROM rowlock.topic_partition WHERE topic_id = ?";
+    private static final String COUNT = """
+            SELECT topic_id, count(*) FROM rowlock.topic_partition WHERE topic_id = ANY (?) GROUP BY topic_id
+            """;
+
+    private record Row(UUID topicId, int index, List<Integer> replicas) {}
 
     private PartitionRows() {}
 
-    /** Adds a topic's partitions from {@code firstIndex} on: led by their first active replica, all active replicas in sync. */
-    static void insert(
-            Connection connection, ClusterLock cluster, UUID topicId, int firstIndex, List<List<Integer>> replicas)
-            throws SQLException {
-        List<String> literals = replicas.stream().map(PartitionRows::literal).toList();
+    /** Adds partitions. The first active replica leads each one, and all active replicas are in the ISR. */
+    static void insert(Connection connection, ClusterLock cluster, List<NewPartitions> additions) throws SQLException {
+        List<Row> rows = new ArrayList<>();
+        for (NewPartitions added : additions) {
+            int index = added.countBefore();
+            for (List<Integer> replicas : added.replicas()) {
+                rows.add(new Row(added.topicId(), index++, replicas));
+            }
+        }
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            insert.setObject(1, topicId);
-            insert.setInt(2, firstIndex);
-            insert.setLong(3, cluster.nextVersion());
-            insert.setArray(4, ClusterLock.array(connection, "text", literals));
+            insert.setLong(1, cluster.nextVersion());
+            insert.setArray(2, ClusterLock.array(connection, "uuid", rows, Row::topicId));
+            insert.setArray(3, ClusterLock.array(connection, "int4", rows, Row::index));
+            insert.setArray(4, ClusterLock.array(connection, "text", rows, row -> literal(row.replicas())));
             insert.executeUpdate();
         }
     }
@@ -59,14 +71,22 @@ final class PartitionRows {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
     }
 
-    /** How many partitions a topic has; 0 where there is none of that id, since every topic has one. */
-    static int count(Connection connection, UUID topicId) throws SQLException {
-        try (PreparedStatement count = connection.prepareStatement(COUNT)) {
-            count.setObject(1, topicId);
-            try (ResultSet row = count.executeQuery()) {
-                row.next();
-                return row.getInt(1);
+    /** Returns the partition count of each topic that exists. */
+    static Map<UUID, Integer> counts(Connection connection, List<UUID> topicIds) throws SQLException {
+        return countByTopic(connection, COUNT, topicIds);
+    }
+
+    /** Runs a query that takes an array of topic ids and returns a topic id and a count in each row. */
+    static Map<UUID, Integer> countByTopic(Connection connection, String sql, List<UUID> topicIds) throws SQLException {
+        Map<UUID, Integer> counts = new HashMap<>();
+        try (PreparedStatement count = connection.prepareStatement(sql)) {
+            count.setArray(1, ClusterLock.array(connection, "uuid", topicIds));
+            try (ResultSet rows = count.executeQuery()) {
+                while (rows.next()) {
+                    counts.put(rows.getObject(1, UUID.class), rows.getInt(2));
+                }
             }
         }
+        return counts;
     }
 }

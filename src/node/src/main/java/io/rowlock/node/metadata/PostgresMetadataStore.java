@@ -29,6 +29,8 @@ import io.rowlock.broker.cluster.RegistrationResult;
 import io.rowlock.broker.cluster.ReplicaCondition;
 import io.rowlock.broker.cluster.ReplicaReport;
 import io.rowlock.broker.cluster.RetentionReport;
+import io.rowlock.broker.cluster.WriteBatches;
+import io.rowlock.broker.cluster.WritePriority;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metadata.RefusalRows.Testimony;
 import io.rowlock.node.metrics.SqlPool;
@@ -45,12 +47,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The cluster's metadata in PostgreSQL. Leases have a thread and a connection of their own, so that no slow query can
  * make one lapse. Hints come from the changes of this node alone; of other nodes' {@link ChangeAnnouncements} tells.
+ *
+ * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, and so one connection. The other threads stay free for
+ * elections and for reading changes. {@link ClusterLock} orders the two priorities across nodes.
  */
 @Singleton
 public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
@@ -59,6 +67,12 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
     private static final int QUEUED = 1_000;
     private static final int ATTEMPTS = 5;
     private static final int LEASES_QUEUED = 4;
+
+    /** Attempts of a bulk transaction that meets a locked row. At 100 ms each, they last as long as the statement timeout. */
+    private static final int LOCK_ATTEMPTS = 100;
+
+    /** Estimated rows for one config change, which is decided only inside the transaction. */
+    private static final int CONFIG_CHANGE_ROWS = 4;
 
     private static final String ALLOCATE_PRODUCER_IDS = """
             UPDATE rowlock.producer_id SET next_id = next_id + ? RETURNING next_id
@@ -70,6 +84,7 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
     private final Leadership leadership;
     private final Depositions depositions;
     private final StoreThreads threads;
+    private final StoreThreads bulkThread;
     private final StoreThreads leaseThread;
     private final List<Runnable> hints = new CopyOnWriteArrayList<>();
     private volatile StoreHistory history;
@@ -84,6 +99,8 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
         this.administration = administration;
         this.threads =
                 new StoreThreads("metadata-store", THREADS, QUEUED, ATTEMPTS, () -> dataSource.flush(FlushMode.IDLE));
+        this.bulkThread =
+                new StoreThreads("metadata-bulk", 1, QUEUED, ATTEMPTS, () -> dataSource.flush(FlushMode.IDLE));
         this.leaseThread =
                 new StoreThreads("metadata-lease", 1, LEASES_QUEUED, 2, () -> leaseSource.flush(FlushMode.IDLE));
         this.leadership = new Leadership(dataSource);
@@ -105,9 +122,42 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
         return threads.callOnce(() -> history.guard(transaction));
     }
 
+    /** Queues a bulk transaction that is safe to repeat. */
+    private <T> CompletionStage<T> bulk(MetadataTransaction.Change<T> change) {
+        return retryWhileLocked(() -> bulkThread.call(() -> write(WritePriority.BULK, change)), LOCK_ATTEMPTS);
+    }
+
+    /** Queues a bulk transaction that is repeated only after a certain rollback. */
+    private <T> CompletionStage<T> bulkOnce(MetadataTransaction.Change<T> change) {
+        return retryWhileLocked(() -> bulkThread.callOnce(() -> write(WritePriority.BULK, change)), LOCK_ATTEMPTS);
+    }
+
+    private <T> T write(WritePriority priority, MetadataTransaction.Change<T> change) throws Exception {
+        return history.guard(() -> hinting(MetadataTransaction.run(dataSource, priority, change)));
+    }
+
+    /** Queues a transaction again after a lock timeout, so that other writers run between its attempts. */
+    private static <T> CompletionStage<T> retryWhileLocked(Supplier<CompletionStage<T>> transaction, int attempts) {
+        return transaction
+                .get()
+                .exceptionallyCompose(failure -> attempts > 1 && StoreFailures.isLockTimeout(failure)
+                        ? retryWhileLocked(transaction, attempts - 1)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Queues bulk work that does not need the cluster lock. */
+    private <T> CompletionStage<T> bulkWithoutLock(Transaction.Work<T> work) {
+        return bulkThread.call(() -> {
+            try (Connection connection = dataSource.getConnection()) {
+                return work.on(connection);
+            }
+        });
+    }
+
     /** Tells how PostgreSQL does for metadata and for the lease. */
     public void read(MetricSink sink) {
         threads.read(sink);
+        bulkThread.read(sink);
         leaseThread.read(sink);
         SqlPool.read(sink, "metadata", dataSource);
         SqlPool.read(sink, "lease", leaseSource);
@@ -116,6 +166,7 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
     @PreDestroy
     void close() {
         threads.close();
+        bulkThread.close();
         leaseThread.close();
     }
 
@@ -150,22 +201,33 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
 
     @Override
     public CompletionStage<List<CreateTopicResult>> createTopics(List<NewTopic> topics) {
-        return call(() -> hinting(administration.create(topics)));
+        return WriteBatches.of(
+                        topics,
+                        topic -> 1L + topic.replicas().size() + topic.configs().size())
+                .submitForList(batch -> bulk((connection, cluster) -> TopicRows.create(connection, cluster, batch)));
     }
 
     @Override
     public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds) {
-        return callOnce(() -> hinting(administration.delete(topicIds)));
+        return WriteBatches.of(topicIds)
+                .submitForMap(batch -> bulkWithoutLock(connection -> TopicRows.countDependentRows(connection, batch)))
+                .thenCompose(rows -> WriteBatches.of(topicIds, id -> 1L + rows.getOrDefault(id, 0))
+                        .submitForList(batch ->
+                                bulkOnce((connection, cluster) -> TopicRows.delete(connection, cluster, batch))));
     }
 
     @Override
     public CompletionStage<List<AlterConfigsResult>> alterConfigs(List<ConfigChange> changes) {
-        return call(() -> hinting(administration.alter(changes)));
+        return WriteBatches.of(changes, change -> CONFIG_CHANGE_ROWS)
+                .submitForList(
+                        batch -> bulk((connection, cluster) -> new ConfigRows(connection, cluster).alter(batch)));
     }
 
     @Override
     public CompletionStage<List<AddPartitionsResult>> addPartitions(List<NewPartitions> additions) {
-        return callOnce(() -> hinting(administration.addPartitions(additions)));
+        return WriteBatches.of(additions, added -> 1L + added.replicas().size())
+                .submitForList(batch ->
+                        bulkOnce((connection, cluster) -> TopicRows.addPartitions(connection, cluster, batch)));
     }
 
     @Override
@@ -191,29 +253,28 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
 
     @Override
     public CompletionStage<Void> reportProgress(List<PartitionProgress> progress) {
-        return threads.call(() -> {
-                    try (Connection connection = dataSource.getConnection()) {
-                        ProgressRows.report(connection, progress);
-                        return progress.size();
-                    }
-                })
+        return WriteBatches.of(progress)
+                .submit(batch -> bulkWithoutLock(connection -> {
+                    ProgressRows.report(connection, batch);
+                    return batch.size();
+                }))
                 .thenAccept(reported -> {});
     }
 
     @Override
     public CompletionStage<Void> reportRetention(List<RetentionReport> reports) {
-        return threads.call(() -> {
-                    try (Connection connection = dataSource.getConnection()) {
-                        RetentionRows.report(connection, reports);
-                        return reports.size();
-                    }
-                })
+        return WriteBatches.of(reports)
+                .submit(batch -> bulkWithoutLock(connection -> {
+                    RetentionRows.report(connection, batch);
+                    return batch.size();
+                }))
                 .thenAccept(reported -> {});
     }
 
     @Override
     public CompletionStage<List<InSyncResult>> alterInSync(int nodeId, long brokerEpoch, List<InSyncChange> changes) {
-        return callOnce(() -> hinting(leadership.alterInSync(nodeId, brokerEpoch, changes)));
+        return WriteBatches.of(changes)
+                .submitForList(batch -> callOnce(() -> hinting(leadership.alterInSync(nodeId, brokerEpoch, batch))));
     }
 
     @Override
@@ -251,12 +312,21 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
     @Override
     public CompletionStage<Boolean> reportReplicas(
             int nodeId, long brokerEpoch, Map<PartitionId, ReplicaCondition> conditions) {
-        return call(() -> hinting(leadership.report(nodeId, brokerEpoch, conditions)));
+        return WriteBatches.of(conditions.entrySet())
+                .submit(batch -> call(() -> hinting(leadership.report(nodeId, brokerEpoch, toMap(batch)))))
+                .thenApply(accepted -> !accepted.contains(false));
     }
 
     @Override
     public CompletionStage<Map<PartitionId, ElectionOutcome>> elect(ElectionType type, Set<PartitionId> partitions) {
-        return callOnce(() -> hinting(leadership.elect(type, partitions)));
+        return WriteBatches.of(partitions).submitForMap(batch -> {
+            MetadataTransaction.Change<Map<PartitionId, ElectionOutcome>> change =
+                    (connection, cluster) -> Leadership.elect(connection, cluster, type, Set.copyOf(batch));
+            // Only an unclean election gives leaders to partitions that have none.
+            return type == ElectionType.UNCLEAN
+                    ? threads.callOnce(() -> write(WritePriority.ELECTION, change))
+                    : bulkOnce(change);
+        });
     }
 
     @Override
@@ -299,7 +369,14 @@ public class PostgresMetadataStore implements MetadataStore, LeadershipStore {
 
     @Override
     public CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> wanted) {
-        return callOnce(() -> hinting(leadership.reassign(wanted)));
+        return WriteBatches.of(wanted.entrySet())
+                .submit(batch ->
+                        bulkOnce((connection, cluster) -> Leadership.reassign(connection, cluster, toMap(batch))))
+                .thenApply(ReassignmentResult::merge);
+    }
+
+    private static <V> Map<PartitionId, V> toMap(List<Map.Entry<PartitionId, V>> entries) {
+        return entries.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override

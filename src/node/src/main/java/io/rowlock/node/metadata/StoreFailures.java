@@ -61,6 +61,12 @@ final class StoreFailures {
         return cause != null && cause.getCause() instanceof SocketTimeoutException;
     }
 
+    /** Whether the transaction was rolled back because it waited too long for a lock. */
+    static boolean isLockTimeout(Throwable failure) {
+        SQLException cause = sqlCause(failure);
+        return cause != null && "55P03".equals(cause.getSQLState());
+    }
+
     static RuntimeException translate(Throwable failure) {
         SQLException cause = sqlCause(failure);
         if (cause != null && cause.getSQLState() != null && TIMED_OUT.contains(cause.getSQLState())) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Changes settings as requests want them: each resource for itself, all settings of one or none. Thread-safe, never blocks. */
 public final class ConfigAlterer {
 
-    /** As Kafka's controller has it: what one request may change must fit one transaction. */
+    /** The limit of Kafka's controller. */
     static final int CHANGES_PER_REQUEST_MAX = 10_000;
 
     /** These requests name no time; clients give up after 30 seconds of their own. */

@@ -19,8 +19,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * AlterPartitionReassignments, versions 0 and 1 (KIP-455, KIP-860): has partitions moved to other nodes, in one change of the
- * metadata. Answers once this node knows of it, so that whoever asks next is told the same.
+ * AlterPartitionReassignments, versions 0 and 1 (KIP-455, KIP-860): has partitions moved to other nodes.
+ * Answers once this node knows of it, so that whoever asks next is told the same.
  */
 public final class AlterPartitionReassignmentsHandler
         implements ApiHandler<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** ElectLeaders, versions 0 to 2: has leaders elected where somebody asks for it, in one change of the metadata. */
+/** ElectLeaders, versions 0 to 2: has leaders elected where somebody asks for it. */
 public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, ElectLeadersResponse> {
 
     private static final System.Logger LOG = System.getLogger(ElectLeadersHandler.class.getName());

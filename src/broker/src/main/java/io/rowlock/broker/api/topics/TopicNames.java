@@ -50,7 +50,7 @@ public final class TopicNames {
     }
 
     /** Equal for names that collide. */
-    static String collisionKey(String name) {
+    public static String collisionKey(String name) {
         return name.replace('.', '_');
     }
 
