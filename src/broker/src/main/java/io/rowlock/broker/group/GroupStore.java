@@ -78,6 +78,7 @@ public interface GroupStore {
      * completes with the ids of these groups. Goes slot by slot, each a transaction or two, so that writes wait for little. An offset has expired {@code retention} after it was committed, or after the
      * time that its commit asked for; where the group uses a protocol type and has no members, not before it has been empty
      * for as long; where it has members, only if it is stable and they do not subscribe to the topic (KIP-211).
+     * A store may limit the offsets that one call deletes, and leave the rest to the next call.
      */
     CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention);
 }

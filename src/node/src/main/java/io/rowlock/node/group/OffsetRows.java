@@ -45,7 +45,10 @@ final class OffsetRows {
             SELECT slot FROM owned
             """;
 
-    /** Passes by what is being committed just now, which has not expired. */
+    /**
+     * Passes by what is being committed just now, which has not expired. The slot's commits wait for this statement, so it deletes
+     * at most 10,000 offsets and leaves the rest to the next retention check.
+     */
     private static final String EXPIRE = SlotRows.OWNED + """
             , expired AS MATERIALIZED (
                 SELECT o.group_id, o.topic_id, o.partition_index
@@ -62,6 +65,7 @@ final class OffsetRows {
                       WHEN 'Stable' THEN t.name <> ALL (g.subscribed_topics)
                       ELSE false
                   END
+                LIMIT 10000
                 FOR UPDATE OF o SKIP LOCKED
             )
             DELETE FROM rowlock.committed_offset AS o

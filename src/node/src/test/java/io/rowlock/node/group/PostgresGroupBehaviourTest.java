@@ -110,6 +110,20 @@ class PostgresGroupBehaviourTest {
                 () -> Integer.parseInt(TestDatabase.ask(dataSource, waiting)) >= statements);
     }
 
+    @Test
+    void oneRetentionCheckExpiresABoundedNumberOfOffsets() throws Exception {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = acquire();
+        Wait.result(groups.commitOffsets(
+                held,
+                IntStream.range(0, 10_001)
+                        .mapToObj(partition -> commit("g", topic, partition, 1))
+                        .toList()));
+        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).isEmpty();
+        assertThat(offsetsOf("g")).hasSize(1);
+        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).containsExactly("g");
+    }
+
     // Fencing
 
     @Test

@@ -20,6 +20,8 @@ import io.rowlock.broker.group.LoneNode;
 import io.rowlock.broker.group.OffsetQuery;
 import io.rowlock.broker.group.SlotGrant;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DeleteGroupsRequest;
+import io.rowlock.protocol.message.DeleteGroupsResponse;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
 import io.rowlock.protocol.message.OffsetCommitRequest;
@@ -34,10 +36,13 @@ import io.rowlock.protocol.message.OffsetFetchResponse;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.testkit.SimOwner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +171,49 @@ class OffsetHandlersTest {
         var answers = connection(0).start(new OffsetDeleteHandler(coordinator, metadata::image), request);
         owner.runAll();
         assertThat(answers.get(0).errorCode()).isEqualTo(LOADING);
+    }
+
+    private void startCommit(String group, Consumer<OffsetCommitResponse> reply) {
+        OffsetCommitRequest request = new OffsetCommitRequest()
+                .setGroupId(group)
+                .setTopics(List.of(new OffsetCommitRequestTopic()
+                        .setName("orders")
+                        .setPartitions(List.of(new OffsetCommitRequestPartition()))));
+        new OffsetCommitHandler(coordinator, metadata::image, 100).handle(connection(9), request, reply);
+    }
+
+    private static List<String> groupIds(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "g" + i).toList();
+    }
+
+    @Test
+    void aCommitWaitsForOneBatchOfALargeGroupDeletion() {
+        var unused = coordinator.start(new LoneNode(1, brokerEpoch));
+        owner.runAll();
+        List<String> ids = groupIds(2 * DeleteGroupsHandler.BATCH_SIZE + 1);
+        ids.forEach(id -> startCommit(id, response -> {}));
+        owner.runAll();
+
+        List<DeleteGroupsResponse> deleted = connection(2)
+                .start(new DeleteGroupsHandler(coordinator), new DeleteGroupsRequest().setGroupsNames(ids));
+        List<Integer> deletionsBeforeCommit = new ArrayList<>();
+        startCommit("other", response -> deletionsBeforeCommit.add(deleted.size()));
+        owner.runAll();
+
+        assertThat(deletionsBeforeCommit).containsExactly(0);
+        assertThat(deleted.get(0).results())
+                .allMatch(result -> result.errorCode() == 0)
+                .extracting(DeleteGroupsResponse.DeletableGroupResult::groupId)
+                .isEqualTo(ids);
+    }
+
+    @Test
+    void aLargeGroupDeletionEndsAfterABatchWithoutProgress() {
+        List<String> ids = groupIds(2 * DeleteGroupsHandler.BATCH_SIZE + 1);
+        List<DeleteGroupsResponse> deleted = connection(2)
+                .start(new DeleteGroupsHandler(coordinator), new DeleteGroupsRequest().setGroupsNames(ids));
+        assertThat(owner.runAll()).isEqualTo(DeleteGroupsHandler.BATCH_SIZE);
+        assertThat(deleted.get(0).results()).hasSameSizeAs(ids).allMatch(result -> result.errorCode() == LOADING);
     }
 
     @Test
