@@ -42,6 +42,8 @@ import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -79,7 +81,13 @@ public final class Broker {
      * @param eventLoops over how many event loops the connections of a listener are spread
      */
     public record Config(
-            int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops) {}
+            int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops) {
+
+        /** The size of the pool that opens, closes and deletes logs. */
+        int diskThreads() {
+            return eventLoops;
+        }
+    }
 
     /** What the broker takes from the world. */
     public record Ports(Clock clock, Scheduler scheduler, RandomSource random, LogLevels logLevels) {}
@@ -247,8 +255,8 @@ public final class Broker {
      * @return to be told what this node sees of its peers
      */
     public PeerWatch takePart(Membership membership) {
-        ClusterDuties started =
-                new ClusterDuties(membership, stores.leadership(), metadata, liveSettings, ports, this::served);
+        ClusterDuties started = new ClusterDuties(
+                membership, stores.leadership(), metadata, liveSettings, ports, version -> served(version, List.of()));
         duties = started;
         started.start();
         return started.peerWatch();
@@ -271,6 +279,12 @@ public final class Broker {
     public CompletionStage<Void> served(long version) {
         return metadata.awaitVersion(version)
                 .thenCompose(seen -> upkeep.partitions().settled());
+    }
+
+    /** Like {@link #served(long)}, but waits only for the logs of the named topics. */
+    private CompletionStage<Void> served(long version, Collection<String> topics) {
+        return metadata.awaitVersion(version)
+                .thenCompose(seen -> upkeep.partitions().settled(topics));
     }
 
     /**

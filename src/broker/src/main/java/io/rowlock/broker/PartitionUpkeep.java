@@ -73,6 +73,7 @@ final class PartitionUpkeep {
         PartitionLogs logs = new PartitionLogs(
                 directory,
                 threads.disk(),
+                config.diskThreads(),
                 new ProducerStateConfig(() -> liveSettings.get().producerIdExpirationMs(), PRODUCERS_PER_PARTITION_MAX),
                 openingProgress);
         List<PartitionOwner> owners = threads.owners().stream()

@@ -78,7 +78,7 @@ public final class RunningBroker {
 
     private RunningBroker(Broker.Config config, Broker.Ports ports, World world, List<Address> clients) {
         this.world = world;
-        BrokerThreads workers = threads(config.eventLoops(), new NearestTimers(world.vertx(), ports.scheduler()));
+        BrokerThreads workers = threads(config, new NearestTimers(world.vertx(), ports.scheduler()));
         this.watch = new ThreadWatch(ports.clock(), ports.scheduler(), EventLoops.of(world.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
@@ -188,7 +188,8 @@ public final class RunningBroker {
         }
     }
 
-    private BrokerThreads threads(int processors, Scheduler moments) {
+    private BrokerThreads threads(Broker.Config config, Scheduler moments) {
+        int processors = config.eventLoops();
         List<OwnerExecutor> owners = new ArrayList<>();
         for (int i = 0; i < Math.max(1, processors / 2); i++) {
             HostedOwner owner = new HostedOwner("rowlock-owner-" + i, HELD_UP, LEAVE_ALONE, RunningBroker::uncaught);
@@ -201,7 +202,7 @@ public final class RunningBroker {
                 owners,
                 moments,
                 pool("rowlock-sync", SYNC_THREADS),
-                pool("rowlock-disk", processors),
+                pool("rowlock-disk", config.diskThreads()),
                 pool("rowlock-reader", Math.max(4, processors)),
                 pool("rowlock-opener", processors),
                 pool("rowlock-watcher", 1),

@@ -46,6 +46,7 @@ import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
 import io.rowlock.broker.api.topics.DeleteTopicsHandler;
 import io.rowlock.broker.api.topics.PartitionAdder;
+import io.rowlock.broker.api.topics.ServedTopics;
 import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.api.topics.TopicDeleter;
 import io.rowlock.broker.cluster.MetadataImage;
@@ -59,9 +60,9 @@ import io.rowlock.broker.partition.ReplicationThrottle;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ApiKey;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ final class ServedApis {
     private final GroupCoordinator groups;
     private final Supplier<MetadataImage> image;
     private final BooleanSupplier sendsClientsAway;
-    private final LongFunction<CompletionStage<Void>> served;
+    private final ServedTopics served;
     private final SessionSlots fetchSessions;
     private final SessionSlots replicaSessions;
     private final ApiTable.Builder apis = new ApiTable.Builder();
@@ -86,7 +87,6 @@ final class ServedApis {
     /**
      * @param image the newest
      * @param sendsClientsAway whether others may have taken this node's place
-     * @param served completes when this node serves what the given version of the metadata assigned to it
      * @param fetchSessions those of all clients' connections
      * @param replicaSessions those of all other nodes
      */
@@ -100,7 +100,7 @@ final class ServedApis {
             GroupCoordinator groups,
             Supplier<MetadataImage> image,
             BooleanSupplier sendsClientsAway,
-            LongFunction<CompletionStage<Void>> served,
+            ServedTopics served,
             SessionSlots fetchSessions,
             SessionSlots replicaSessions) {
         this.config = config;
@@ -188,9 +188,14 @@ final class ServedApis {
         forClients(ApiKey.DELETE_TOPICS, new DeleteTopicsHandler(image, settings, deleter));
     }
 
+    /** Completes when this node has applied that metadata version, without waiting for logs to open. */
+    private CompletionStage<Void> applied(long version) {
+        return served.await(version, List.of());
+    }
+
     private void serveConfigs() {
         ConfigAlterer alterer = new ConfigAlterer(
-                stores.metadata(), image, served, config.settings(), config.nodeId(), ports.logLevels());
+                stores.metadata(), image, this::applied, config.settings(), config.nodeId(), ports.logLevels());
         forClients(
                 ApiKey.DESCRIBE_CONFIGS,
                 new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), config.nodeId()));
@@ -224,7 +229,7 @@ final class ServedApis {
         forClients(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(image, stores.leadership()));
         forClients(
                 ApiKey.ALTER_PARTITION_REASSIGNMENTS,
-                new AlterPartitionReassignmentsHandler(image, stores.leadership(), served));
+                new AlterPartitionReassignmentsHandler(image, stores.leadership(), this::applied));
         forClients(ApiKey.LIST_PARTITION_REASSIGNMENTS, new ListPartitionReassignmentsHandler(image));
     }
 

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class PartitionLogs {
 
     private final LogDirectory directory;
     private final Executor diskPool;
+    private final LogTaskQueue queue;
     private final ProducerStateConfig producerConfig;
     private final OpeningProgress progress;
     /** By directory name: what was asked for last and is under way. */
@@ -55,11 +57,19 @@ public final class PartitionLogs {
     private final Map<TopicPartition, Checkpoint> closed = new HashMap<>();
     private boolean allClean = true;
 
-    /** @param diskPool runs what blocks, recovery above all: its threads recover as many logs at once */
+    /**
+     * @param diskPool runs what blocks, recovery above all: its threads recover as many logs at once
+     * @param diskThreads the number of threads in {@code diskPool}
+     */
     public PartitionLogs(
-            LogDirectory directory, Executor diskPool, ProducerStateConfig producerConfig, OpeningProgress progress) {
+            LogDirectory directory,
+            Executor diskPool,
+            int diskThreads,
+            ProducerStateConfig producerConfig,
+            OpeningProgress progress) {
         this.directory = directory;
         this.diskPool = diskPool;
+        this.queue = new LogTaskQueue(diskPool, diskThreads);
         this.producerConfig = producerConfig;
         this.progress = progress;
     }
@@ -73,7 +83,7 @@ public final class PartitionLogs {
      */
     CompletableFuture<Void> open(Partition partition, boolean failedBefore) {
         progress.asked();
-        return inOrder(partition.key(), () -> {
+        return inOrder(partition.key(), executor -> {
                     long scannedBytes = 0;
                     try {
                         if (partition.view().status().isOver()) {
@@ -181,7 +191,7 @@ public final class PartitionLogs {
 
     /** Closes the partition and its log. */
     CompletableFuture<Void> close(Partition partition) {
-        return inOrder(partition.key(), () -> {
+        return inOrder(partition.key(), executor -> {
                     CompletableFuture<@Nullable Checkpoint> done = new CompletableFuture<>();
                     partition.owner().execute(partition, () -> partition.close(done::complete));
                     return done.thenAcceptAsync(checkpoint -> noteClosed(partition.key(), checkpoint), diskPool);
@@ -204,12 +214,12 @@ public final class PartitionLogs {
     }
 
     private CompletableFuture<Void> end(Partition partition, Status status, String why) {
-        return inOrder(partition.key(), () -> {
+        return inOrder(partition.key(), executor -> {
                     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
                     partition
                             .owner()
                             .execute(partition, () -> partition.delete(status, why, () -> done.complete(null)));
-                    return done.thenRunAsync(() -> removeFiles(partition.key()), diskPool);
+                    return done.thenRunAsync(() -> removeFiles(partition.key()), executor);
                 })
                 .exceptionally(failure -> {
                     tell("delete", partition, failure);
@@ -292,6 +302,10 @@ public final class PartitionLogs {
         directory.writeCheckpoints(byDirectory);
     }
 
+    LogTaskQueue queue() {
+        return queue;
+    }
+
     /** Closes the files that were not used since the last call; blocks. */
     void closeIdleFiles() {
         directory.closeIdleFiles();
@@ -320,10 +334,15 @@ public final class PartitionLogs {
     }
 
     /** Starts {@code work} on the disk pool when everything asked for this directory before is done. */
-    private CompletableFuture<Void> inOrder(PartitionKey key, Supplier<CompletableFuture<Void>> work) {
+    private CompletableFuture<Void> inOrder(PartitionKey key, Function<Executor, CompletableFuture<Void>> work) {
+        return queue.submit(key.topic(), executor -> inOrder(key, executor, () -> work.apply(executor)));
+    }
+
+    private CompletableFuture<Void> inOrder(
+            PartitionKey key, Executor executor, Supplier<CompletableFuture<Void>> work) {
         CompletableFuture<Void> next = underWay.compute(key.directoryName(), (name, last) -> {
             CompletableFuture<Void> before = last == null ? CompletableFuture.completedFuture(null) : last;
-            return before.handle((done, failure) -> null).thenComposeAsync(any -> work.get(), diskPool);
+            return before.handle((done, failure) -> null).thenComposeAsync(any -> work.get(), executor);
         });
         // A later task for the directory may have taken its place meanwhile, and stays.
         return next.whenComplete((done, failure) -> underWay.remove(key.directoryName(), next));

@@ -47,8 +47,8 @@ public final class Partitions {
     private volatile MetadataImage image = MetadataImage.EMPTY;
     /** What {@link #apply} set off and has not come to rest. */
     private volatile CompletableFuture<Void> settling = CompletableFuture.completedFuture(null);
-    /** Guarded by this. */
-    private boolean closing;
+    /** Written under this object's lock. */
+    private volatile boolean closing;
 
     /**
      * @param environment what all replicas share
@@ -101,6 +101,7 @@ public final class Partitions {
         }
         // First, so that whoever hears of a deletion finds the topic unknown and not without a leader.
         image = next;
+        logs.queue().startGroup();
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         changes.add(settling);
         if (previous == MetadataImage.EMPTY) {
@@ -129,6 +130,22 @@ public final class Partitions {
     /** Completes when everything applied so far is served or gone; never fails, since a failure takes a partition offline. */
     public CompletionStage<Void> settled() {
         return settling;
+    }
+
+    /**
+     * Completes when the open partitions have taken the roles and settings applied so far, and the logs of the named topics are
+     * open or deleted. Does not wait for the logs of other topics.
+     */
+    public CompletionStage<Void> settled(Collection<String> topics) {
+        if (closing) {
+            // The owners are about to stop.
+            return settling;
+        }
+        // An owner runs its tasks in order, so an empty task ends after those that apply() gave it.
+        Stream<CompletableFuture<Void>> roles =
+                owners.stream().map(owner -> CompletableFuture.runAsync(() -> {}, owner::execute));
+        return CompletableFuture.allOf(
+                Stream.concat(Stream.of(logs.queue().await(topics)), roles).toArray(CompletableFuture[]::new));
     }
 
     /** Of which partitions there is a directory on this node, whoever has them as the metadata says. */

@@ -52,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 /** The partitions of node 1 on a simulated disk, one owner, and syncs that run when the test says so. */
 public final class SimulatedPartitions {
 
+    static final int LOG_THREADS = 4;
+
     static final FlushPolicy FSYNC = FlushPolicy.of(Durability.FSYNC, Long.MAX_VALUE, Long.MAX_VALUE);
     static final FlushPolicy ASYNC = FlushPolicy.of(Durability.ASYNC, Long.MAX_VALUE, Long.MAX_VALUE);
     static final int NODE = 1;
@@ -148,6 +150,7 @@ public final class SimulatedPartitions {
         PartitionLogs logs = new PartitionLogs(
                 opened,
                 task -> logPool.execute(task),
+                LOG_THREADS,
                 new ProducerStateConfig(60_000, 100),
                 new OpeningProgress(clock, scheduler));
         DiskReserve freshReserve = new DiskReserve(disk, ROOT, diskReserveBytes, clock, scheduler, Runnable::run);

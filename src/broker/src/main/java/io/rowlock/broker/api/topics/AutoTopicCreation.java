@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class AutoTopicCreation {
 
     /** Topics being created at once; what comes on top is created when its client asks again. */
-    static final int UNDER_WAY_MAX = 1_000;
+    static final int UNDER_WAY_MAX = 5_000;
+
+    /** The share of one request, so that a client that names many topics leaves room for other clients. */
+    static final int PER_REQUEST_MAX = 1_000;
 
     private static final System.Logger LOG = System.getLogger(AutoTopicCreation.class.getName());
 
@@ -59,6 +62,7 @@ public final class AutoTopicCreation {
             underWay.removeIf(name -> image.topic(name) != null);
         }
         TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat);
+        long room = PER_REQUEST_MAX - names.stream().filter(underWay::contains).count();
         for (String name : names) {
             errors.put(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
             // Kafka's own topics are not for clients to bring about: nothing here would fill them.
@@ -68,7 +72,10 @@ public final class AutoTopicCreation {
             TopicDecision decision = planner.plan(name);
             if (decision instanceof Refuse refuse) {
                 errors.put(name, refuse.error());
-            } else if (decision instanceof Create create && underWay.size() < UNDER_WAY_MAX && underWay.add(name)) {
+            } else if (decision instanceof Create create
+                    && wanted.size() < room
+                    && underWay.size() < UNDER_WAY_MAX
+                    && underWay.add(name)) {
                 wanted.add(create.topic());
             }
         }

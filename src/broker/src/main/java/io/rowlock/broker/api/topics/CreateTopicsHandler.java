@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /** CreateTopics, versions 2 to 7. A topic is reported as created when this node serves its part of it. */
 public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
 
-    /** As Kafka's controller has it: what one request may create must fit one transaction. */
+    /** The limit of Kafka's controller. It also bounds the transaction of one topic, which is never split. */
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
     private final Supplier<MetadataImage> image;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,25 +27,22 @@ public final class PartitionAdder {
 
     private final MetadataStore store;
     private final Supplier<MetadataImage> image;
-    private final LongFunction<CompletionStage<Void>> awaitServed;
+    private final ServedTopics served;
     private final RandomSource random;
     private final Supplier<@Nullable String> shortage;
     private final UnknownOutcomes<NewPartitions> unknown;
 
-    /**
-     * @param awaitServed completes when this node serves what it holds at that version of the metadata
-     * @param shortage why this node has no room for more, or null
-     */
+    /** @param shortage why this node has no room for more, or null */
     public PartitionAdder(
             MetadataStore store,
             Supplier<MetadataImage> image,
-            LongFunction<CompletionStage<Void>> awaitServed,
+            ServedTopics served,
             Clock clock,
             RandomSource random,
             Supplier<@Nullable String> shortage) {
         this.store = store;
         this.image = image;
-        this.awaitServed = awaitServed;
+        this.served = served;
         this.random = random;
         this.shortage = shortage;
         this.unknown = new UnknownOutcomes<>(clock);
@@ -55,7 +51,7 @@ public final class PartitionAdder {
     /** What becomes of each wish, by the cluster as it is now and with nothing added yet. No topic stands twice. */
     Map<CreatePartitionsTopic, PartitionsDecision> decide(List<CreatePartitionsTopic> wishes) {
         PartitionsPlanner planner = new PartitionsPlanner(image.get(), random);
-        // What is added at once must fit one transaction, and is counted before anything is made of it.
+        // The limit is checked first, because planning takes memory for each partition.
         boolean tooMany =
                 wishes.stream().mapToLong(planner::additional).sum() > CreateTopicsHandler.PARTITIONS_PER_REQUEST_MAX;
         Map<CreatePartitionsTopic, PartitionsDecision> decisions = new LinkedHashMap<>();
@@ -135,9 +131,10 @@ public final class PartitionAdder {
         if (version == 0) {
             return CompletableFuture.completedFuture(refusals);
         }
-        return awaitServed
-                .apply(version)
-                .thenCompose(served -> again(anew, round))
+        return served.await(
+                        version,
+                        wishes.stream().map(CreatePartitionsTopic::name).toList())
+                .thenCompose(done -> again(anew, round))
                 .thenApply(later -> {
                     refusals.putAll(later);
                     return refusals;

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +30,14 @@ public final class TopicCreator {
     }
 
     private final MetadataStore store;
-    private final LongFunction<CompletionStage<Void>> awaitServed;
+    private final ServedTopics served;
     private final Supplier<@Nullable String> shortage;
     private final UnknownOutcomes<NewTopic> unknown;
 
-    /**
-     * @param awaitServed completes when this node serves what it holds at that version of the metadata
-     * @param shortage why this node has no room for more, or null: a topic takes some of the disk even while it is empty
-     */
-    public TopicCreator(
-            MetadataStore store,
-            LongFunction<CompletionStage<Void>> awaitServed,
-            Clock clock,
-            Supplier<@Nullable String> shortage) {
+    /** @param shortage why this node has no room for more, or null: a topic takes some of the disk even while it is empty */
+    public TopicCreator(MetadataStore store, ServedTopics served, Clock clock, Supplier<@Nullable String> shortage) {
         this.store = store;
-        this.awaitServed = awaitServed;
+        this.served = served;
         this.shortage = shortage;
         this.unknown = new UnknownOutcomes<>(clock);
     }
@@ -105,6 +97,7 @@ public final class TopicCreator {
 
     private CompletionStage<List<Outcome>> settle(List<NewTopic> topics, List<CreateTopicResult> results) {
         List<Outcome> outcomes = new ArrayList<>(topics.size());
+        List<String> names = new ArrayList<>();
         long version = 0;
         for (int i = 0; i < topics.size(); i++) {
             String name = topics.get(i).name();
@@ -112,6 +105,7 @@ public final class TopicCreator {
             CreateTopicResult result = results.get(i);
             if (result instanceof CreateTopicResult.Created created) {
                 version = Math.max(version, created.version());
+                names.add(name);
                 outcomes.add(new Outcome.Created(created.id()));
             } else if (result instanceof CreateTopicResult.NameTaken taken) {
                 outcomes.add(new Outcome.Refused(TopicPlanner.nameTaken(name, taken.existingName())));
@@ -119,6 +113,6 @@ public final class TopicCreator {
         }
         return version == 0
                 ? CompletableFuture.completedFuture(outcomes)
-                : awaitServed.apply(version).thenApply(served -> outcomes);
+                : served.await(version, names).thenApply(done -> outcomes);
     }
 }

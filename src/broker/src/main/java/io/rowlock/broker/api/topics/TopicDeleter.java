@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Takes topics out of the cluster. Thread-safe, never blocks. */
@@ -27,15 +26,13 @@ public final class TopicDeleter {
     }
 
     private final MetadataStore store;
-    private final LongFunction<CompletionStage<Void>> awaitServed;
+    private final ServedTopics served;
     private final TopicCreator creator;
     private final UnknownOutcomes<UUID> unknown;
 
-    /** @param awaitServed completes when this node serves what it holds, and nothing else, at that version of the metadata */
-    public TopicDeleter(
-            MetadataStore store, LongFunction<CompletionStage<Void>> awaitServed, TopicCreator creator, Clock clock) {
+    public TopicDeleter(MetadataStore store, ServedTopics served, TopicCreator creator, Clock clock) {
         this.store = store;
-        this.awaitServed = awaitServed;
+        this.served = served;
         this.creator = creator;
         this.unknown = new UnknownOutcomes<>(clock);
     }
@@ -79,6 +76,9 @@ public final class TopicDeleter {
         }
         return version == 0
                 ? CompletableFuture.completedFuture(outcomes)
-                : awaitServed.apply(version).thenApply(served -> outcomes);
+                : served.await(
+                                version,
+                                targets.stream().map(DeletePlan.Target::name).toList())
+                        .thenApply(done -> outcomes);
     }
 }

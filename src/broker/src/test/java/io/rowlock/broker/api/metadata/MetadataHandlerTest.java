@@ -41,8 +41,8 @@ class MetadataHandlerTest {
     private MetadataHandler handler = handler(BrokerSettings.DEFAULTS);
 
     private MetadataHandler handler(BrokerSettings settings) {
-        TopicCreator creator =
-                new TopicCreator(cluster.store, version -> awaitServed.apply(version), cluster.time, () -> null);
+        TopicCreator creator = new TopicCreator(
+                cluster.store, (version, topics) -> awaitServed.apply(version), cluster.time, () -> null);
         return new MetadataHandler(cluster::image, 1, new AutoTopicCreation(settings, creator, cluster.random));
     }
 
@@ -297,6 +297,17 @@ class MetadataHandlerTest {
         cluster.store.letGo();
         topics(13, request);
         assertThat(cluster.image().topics()).hasSize(1_001);
+    }
+
+    @Test
+    void aRequestForManyTopicsLeavesRoomForOtherClients() {
+        cluster.store.line = Line.HELD;
+        for (int client = 1; client <= 6; client++) {
+            String prefix = "c" + client + "-";
+            String[] names = IntStream.range(0, 1_100).mapToObj(i -> prefix + i).toArray(String[]::new);
+            topics(13, named(names).setAllowAutoTopicCreation(true));
+            assertThat(cluster.store.creations).isEqualTo(Math.min(client, 5) * 1_000);
+        }
     }
 
     @Test

@@ -32,7 +32,7 @@ class CreatePartitionsHandlerTest {
     private final CreatePartitionsHandler handler = new CreatePartitionsHandler(new PartitionAdder(
             cluster.store,
             cluster::image,
-            version -> awaitServed.apply(version),
+            (version, topics) -> awaitServed.apply(version),
             cluster.time,
             cluster.random,
             () -> shortage));

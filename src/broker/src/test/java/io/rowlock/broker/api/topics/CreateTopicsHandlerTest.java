@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +41,8 @@ class CreateTopicsHandlerTest {
     private BrokerSettings settings = BrokerSettings.DEFAULTS;
     private LongFunction<CompletionStage<Void>> awaitServed = cluster.metadata::awaitVersion;
     private @Nullable String shortage;
-    private final TopicCreator creator =
-            new TopicCreator(cluster.store, version -> awaitServed.apply(version), cluster.time, () -> shortage);
+    private final TopicCreator creator = new TopicCreator(
+            cluster.store, (version, topics) -> awaitServed.apply(version), cluster.time, () -> shortage);
 
     private CreateTopicsHandler handler() {
         return new CreateTopicsHandler(cluster::image, () -> settings, creator, cluster.time, cluster.random);
@@ -394,7 +395,7 @@ class CreateTopicsHandlerTest {
             }
         };
         TopicCreator slowly =
-                new TopicCreator(slow, version -> new CompletableFuture<>(), cluster.time, () -> shortage);
+                new TopicCreator(slow, (version, topics) -> new CompletableFuture<>(), cluster.time, () -> shortage);
         CreateTopicsHandler behind =
                 new CreateTopicsHandler(() -> before, () -> settings, slowly, cluster.time, cluster.random);
         List<CreateTopicsResponse> answers = cluster.connection(7).start(behind, request(topic("a", 1, 2)));
@@ -426,6 +427,37 @@ class CreateTopicsHandlerTest {
         assertThat(again.errorCode()).isZero();
         assertThat(again.topicId()).isEqualTo(id);
         assertRefused(topic("a", 3, 1), ErrorCode.TOPIC_ALREADY_EXISTS, "Topic 'a' already exists.");
+    }
+
+    /** The store may fail after any batch, and the admin client then sends the whole request again. */
+    @Test
+    void recognisesEveryTopicOfTheLargestRequestAfterAFailure() {
+        CreateTopicsRequest request = request(IntStream.range(0, CreateTopicsHandler.PARTITIONS_PER_REQUEST_MAX)
+                .mapToObj(i -> topic("t" + i, 1, 1))
+                .toArray(CreatableTopic[]::new));
+        cluster.store.line = Line.ANSWER_LOST;
+        cluster.connection(7).answer(handler(), request);
+        cluster.store.line = Line.WHOLE;
+        assertThat(cluster.connection(7).answer(handler(), request).topics())
+                .hasSameSizeAs(request.topics())
+                .allMatch(result -> result.errorCode() == 0);
+    }
+
+    @Test
+    void waitsOnlyForTheTopicsThatItCreated() {
+        create(topic("old", 1, 1));
+        List<String> awaited = new ArrayList<>();
+        ServedTopics served = (version, topics) -> {
+            awaited.addAll(topics);
+            return cluster.metadata.awaitVersion(version);
+        };
+        TopicCreator recording = new TopicCreator(cluster.store, served, cluster.time, () -> null);
+        cluster.connection(7)
+                .answer(
+                        new CreateTopicsHandler(
+                                cluster::image, () -> settings, recording, cluster.time, cluster.random),
+                        request(topic("a", 1, 1), topic("old", 1, 1), topic("b", 1, 1)));
+        assertThat(awaited).containsExactly("a", "b");
     }
 
     @Test

@@ -31,10 +31,10 @@ class DeleteTopicsHandlerTest {
 
     private final TestCluster cluster = new TestCluster();
     private LongFunction<CompletionStage<Void>> awaitServed = cluster.metadata::awaitVersion;
-    private final TopicCreator creator =
-            new TopicCreator(cluster.store, cluster.metadata::awaitVersion, cluster.time, () -> null);
+    private final TopicCreator creator = new TopicCreator(
+            cluster.store, (version, topics) -> cluster.metadata.awaitVersion(version), cluster.time, () -> null);
     private final TopicDeleter deleter =
-            new TopicDeleter(cluster.store, version -> awaitServed.apply(version), creator, cluster.time);
+            new TopicDeleter(cluster.store, (version, topics) -> awaitServed.apply(version), creator, cluster.time);
     private BrokerSettings settings = BrokerSettings.DEFAULTS;
 
     private DeleteTopicsHandler handler() {
