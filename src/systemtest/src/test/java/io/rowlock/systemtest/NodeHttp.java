@@ -52,6 +52,14 @@ final class NodeHttp {
         await(probe + " passes", probe, answer -> answer.statusCode() == OK);
     }
 
+    /** Returns when the probe passes and its response contains {@code text}. */
+    void awaitPass(String probe, String text) {
+        await(
+                probe + " passes and says: " + text,
+                probe,
+                answer -> answer.statusCode() == OK && answer.body().contains(text));
+    }
+
     /** Returns when the probe fails and says {@code why}. */
     void awaitFailure(String probe, String why) {
         await(

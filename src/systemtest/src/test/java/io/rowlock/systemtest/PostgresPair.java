@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,8 +29,15 @@ final class PostgresPair implements AutoCloseable {
     private final Path standby;
     private final List<Integer> ports = FreePorts.take(2);
 
+    /** Starts a pair, or skips the test where PostgreSQL is not installed. */
+    static PostgresPair start(String name) throws IOException {
+        Optional<Path> programs = programs();
+        RequiredTool.isThere(programs.isPresent(), "a whole PostgreSQL", "apt-get install postgresql");
+        return new PostgresPair(programs.orElseThrow(), TestServers.freshHome(name));
+    }
+
     /** Where the programs of a whole PostgreSQL are, the newest if there are several. */
-    static Optional<Path> programs() {
+    private static Optional<Path> programs() {
         if (!Files.isDirectory(DEBIAN)) {
             return Optional.empty();
         }
@@ -46,7 +55,7 @@ final class PostgresPair implements AutoCloseable {
     }
 
     /** Both run when this returns; trusting whoever comes from this machine. */
-    PostgresPair(Path programs, Path home) throws IOException {
+    private PostgresPair(Path programs, Path home) throws IOException {
         this.programs = programs;
         this.home = home;
         this.primary = home.resolve("primary");
@@ -85,8 +94,69 @@ final class PostgresPair implements AutoCloseable {
 
     /** Names both, so that clients find the one that writes. */
     String url() {
-        return "jdbc:postgresql://127.0.0.1:" + ports.get(0) + ",127.0.0.1:" + ports.get(1)
-                + "/postgres?targetServerType=primary";
+        return "jdbc:postgresql://127.0.0.1:" + ports.get(0) + ",127.0.0.1:" + ports.get(1) + "/postgres";
+    }
+
+    int primaryPort() {
+        return ports.get(0);
+    }
+
+    int standbyPort() {
+        return ports.get(1);
+    }
+
+    /** The primary becomes read-only but leaves its connections open, and the standby takes its place. */
+    void switchOver() {
+        sql("ALTER SYSTEM SET default_transaction_read_only = on");
+        sql("SELECT pg_reload_conf()");
+        run("pg_ctl", "-D", standby.toString(), "-w", "promote");
+    }
+
+    /**
+     * From now on the primary accepts only TLS connections with a client certificate. Needs {@code openssl}.
+     *
+     * @return the driver properties for such a connection
+     */
+    Map<String, String> requireClientCertificates() throws IOException {
+        // One self-signed certificate is the authority, the server's and the client's.
+        Path certificate = primary.resolve("server.crt");
+        Path key = primary.resolve("server.key");
+        Path clientKey = primary.resolve("client.pk8");
+        asPostgres(List.of(
+                "openssl",
+                "req",
+                "-x509",
+                "-newkey",
+                "rsa:2048",
+                "-nodes",
+                "-subj",
+                "/CN=" + USER,
+                "-keyout",
+                key.toString(),
+                "-out",
+                certificate.toString()));
+        asPostgres(List.of(
+                "openssl",
+                "pkcs8",
+                "-topk8",
+                "-nocrypt",
+                "-outform",
+                "DER",
+                "-in",
+                key.toString(),
+                "-out",
+                clientKey.toString()));
+        sql("ALTER SYSTEM SET ssl = on");
+        sql("ALTER SYSTEM SET ssl_ca_file = 'server.crt'");
+        sql("ALTER SYSTEM RESET synchronous_standby_names");
+        Files.writeString(primary.resolve("pg_hba.conf"), "hostssl all all 127.0.0.1/32 cert\n");
+        run("pg_ctl", "-D", primary.toString(), "-w", "stop");
+        start(primary, ports.get(0));
+        return Map.of(
+                "sslmode", "verify-ca",
+                "sslrootcert", certificate.toString(),
+                "sslcert", certificate.toString(),
+                "sslkey", clientKey.toString());
     }
 
     /** The primary dies, and the standby takes its place. */
@@ -96,14 +166,19 @@ final class PostgresPair implements AutoCloseable {
     }
 
     private void run(String program, String... arguments) {
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(List.of(programs.resolve(program).toString()));
+        command.addAll(List.of(arguments));
+        asPostgres(command);
+    }
+
+    private void asPostgres(List<String> command) {
+        List<String> whole = new ArrayList<>();
         if (isRoot()) {
             // PostgreSQL refuses to run as root.
-            command.addAll(List.of("runuser", "-u", "postgres", "--"));
+            whole.addAll(List.of("runuser", "-u", "postgres", "--"));
         }
-        command.add(programs.resolve(program).toString());
-        command.addAll(List.of(arguments));
-        execute(command);
+        whole.addAll(command);
+        execute(whole);
     }
 
     private void execute(List<String> command) {

@@ -122,6 +122,12 @@ public final class LeaseKeeper {
         return Objects.requireNonNull(state.get());
     }
 
+    /** The failure of the latest renewal; null after a confirmed one. */
+    @Nullable
+    Throwable lastFailure() {
+        return lastFailure;
+    }
+
     private Duration interval() {
         return ttl.dividedBy(4);
     }

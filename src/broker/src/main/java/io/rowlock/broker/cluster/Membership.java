@@ -243,6 +243,19 @@ public final class Membership {
         return current().lease().state();
     }
 
+    /** Says for how long the lease has been lapsed, and why; null unless it has lapsed. */
+    public @Nullable String describeLapse() {
+        Term now = term;
+        if (now == null || !(now.lease().state() instanceof LeaseState.Lapsed lapsed)) {
+            return null;
+        }
+        Throwable failure = now.lease().lastFailure();
+        return "The lease of node " + node.nodeId() + " lapsed "
+                + Duration.ofNanos(clock.monotonicNanos() - lapsed.sinceNanos()).toSeconds()
+                + " s ago, so offset commits, elections and topic changes wait. Cause: "
+                + (failure == null ? "no response to the renewal" : OutageReport.reason(failure));
+    }
+
     /** Tells how the lease fares; nothing before {@link #join} succeeded. */
     public void read(MetricSink sink) {
         Term now = term;

@@ -39,6 +39,7 @@ class MembershipTest {
     /** The way to the store, which a test cuts for registrations. */
     private static final class Line extends ForwardingStore {
         boolean cut;
+        boolean rejectsRenewals;
         boolean losesAnswers;
         int registrations;
         Set<UUID> lacking = Set.of();
@@ -48,6 +49,13 @@ class MembershipTest {
 
         Line(MetadataStore store) {
             super(store);
+        }
+
+        @Override
+        public CompletionStage<LeaseRenewal> renewLease(int nodeId, long brokerEpoch, Duration ttl) {
+            return rejectsRenewals
+                    ? CompletableFuture.failedFuture(new MetadataUnavailableException("read-only", new Exception()))
+                    : super.renewLease(nodeId, brokerEpoch, ttl);
         }
 
         @Override
@@ -109,6 +117,17 @@ class MembershipTest {
 
     private void nextRenewal() {
         time.advance(TTL.dividedBy(4));
+    }
+
+    @Test
+    void aLapseIsDescribedWithItsDurationAndCause() {
+        assertThat(member.describeLapse()).isNull();
+        line.rejectsRenewals = true;
+        time.advance(TTL.plusSeconds(40));
+        assertThat(member.describeLapse()).contains("lapsed 40 s ago").endsWith("read-only");
+        line.rejectsRenewals = false;
+        nextRenewal();
+        assertThat(member.describeLapse()).isNull();
     }
 
     @Test

@@ -2,16 +2,18 @@ package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.node.config.DatabaseUrl;
-import java.sql.Connection;
+import io.rowlock.node.database.DatabaseCheck;
+import io.rowlock.node.database.DatabaseProblem;
+import io.rowlock.node.database.Pools;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import org.flywaydb.core.api.FlywayException;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches PostgreSQL and brings its schema up to date. */
+/** Reaches PostgreSQL, checks it, and brings its schema up to date. */
 final class DatabaseStep implements Step {
 
+    private static final System.Logger LOG = System.getLogger(DatabaseStep.class.getName());
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     /** Between two tries to change a table that is in use, for those who queued behind the first one. */
@@ -20,27 +22,23 @@ final class DatabaseStep implements Step {
     private final Patience patience;
     private final @Nullable EmbeddedPostgresStep embedded;
     private final String url;
-    private final AgroalDataSource dataSource;
-    private final List<AgroalDataSource> otherSources;
+    private final Pools pools;
     private final SchemaMigration migration;
 
     /**
      * @param patience with a PostgreSQL that is away, and with others who use what the schema's next version changes
      * @param embedded null where PostgreSQL is not the node's own
-     * @param otherSources of connections to the same database
      */
     DatabaseStep(
             Patience patience,
             @Nullable EmbeddedPostgresStep embedded,
             String url,
-            AgroalDataSource dataSource,
-            List<AgroalDataSource> otherSources,
+            Pools pools,
             SchemaMigration migration) {
         this.patience = patience;
         this.embedded = embedded;
         this.url = url;
-        this.dataSource = dataSource;
-        this.otherSources = otherSources;
+        this.pools = pools;
         this.migration = migration;
     }
 
@@ -71,15 +69,14 @@ final class DatabaseStep implements Step {
     private boolean connect() throws InterruptedException {
         patience.begin();
         do {
-            try (Connection connection = dataSource.getConnection()) {
-                if (connection.isValid(5)) {
-                    return true;
+            try {
+                DatabaseCheck.run(pools).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+                return true;
+            } catch (DatabaseProblem e) {
+                if (!e.isTemporary() || patience.isOver()) {
+                    throw unusable(e);
                 }
-            } catch (SQLException e) {
-                if (!mayPass(e) || patience.isOver()) {
-                    throw refused(e);
-                }
-                patience.tell("PostgreSQL is not there yet: " + firstLine(e));
+                patience.tell("PostgreSQL is not there yet: " + e.getMessage());
             }
         } while (patience.pause(PAUSE));
         return false;
@@ -92,7 +89,7 @@ final class DatabaseStep implements Step {
                 migration.run();
                 return;
             } catch (SQLException e) {
-                throw refused(e);
+                throw unusable(DatabaseProblem.of(e));
             } catch (FlywayException e) {
                 if (!SchemaMigration.metLock(e)) {
                     throw notMigrated(
@@ -119,40 +116,26 @@ final class DatabaseStep implements Step {
                 e);
     }
 
-    /** Whether waiting helps: the server does not answer, or starts, or has no connection left. */
-    private static boolean mayPass(SQLException e) {
-        String state = e.getSQLState();
-        return state == null || state.startsWith("08") || state.startsWith("57P") || state.startsWith("53");
+    private StartupException unusable(DatabaseProblem problem) {
+        String message = embedded == null
+                ? "PostgreSQL at " + DatabaseUrl.withoutSecrets(url) + " cannot be used: " + problem.getMessage() + " "
+                        + problem.advice()
+                : "The embedded PostgreSQL cannot be used: " + problem.getMessage()
+                        + " See its log in the folder postgresql of the data directory.";
+        return new StartupException(ExitCode.DATABASE, message, problem);
     }
 
-    private StartupException refused(SQLException e) {
-        return new StartupException(
-                ExitCode.DATABASE,
-                "PostgreSQL at " + DatabaseUrl.withoutSecrets(url) + " cannot be used: " + firstLine(e)
-                        + " Correct quarkus.datasource.jdbc.url, .username and .password, or unset them for a PostgreSQL"
-                        + " of the node's own.",
-                e);
-    }
-
-    /** The driver repeats a URL that it cannot read. */
-    private String firstLine(Exception e) {
+    private static String firstLine(Exception e) {
         Throwable deepest = e;
         while (deepest.getCause() != null && deepest.getCause() instanceof SQLException) {
             deepest = deepest.getCause();
         }
-        String line = String.valueOf(deepest.getMessage())
-                .replace(url, DatabaseUrl.withoutSecrets(url))
-                .strip()
-                .lines()
-                .findFirst()
-                .orElse("");
-        return line.endsWith(".") ? line : line + ".";
+        return DatabaseProblem.firstLine(deepest) + ".";
     }
 
     /** Lets go of the idle connections, so that an embedded server stops without cutting any. */
     @Override
     public void stop() {
-        dataSource.flush(AgroalDataSource.FlushMode.ALL);
-        otherSources.forEach(source -> source.flush(AgroalDataSource.FlushMode.ALL));
+        pools.flush(AgroalDataSource.FlushMode.ALL);
     }
 }

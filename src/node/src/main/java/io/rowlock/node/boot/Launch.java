@@ -5,6 +5,7 @@ import io.rowlock.log.OpenFiles;
 import io.rowlock.node.config.InvalidConfigException;
 import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.database.Failover;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -36,6 +37,7 @@ record Launch(
                 .startInstant()
                 .map(Instant::toEpochMilli)
                 .orElseGet(clock::wallMillis);
+        Failover.shortenDnsCache();
         NodeConfigReader.Result config;
         try {
             config = NodeConfigReader.read();

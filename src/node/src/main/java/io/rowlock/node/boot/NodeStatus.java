@@ -65,6 +65,12 @@ public class NodeStatus {
         return Objects.requireNonNull(membership, "the node has not started");
     }
 
+    /** Since when and why the lease has lapsed; null if it has not. */
+    public @Nullable String lapse() {
+        Membership current = membership;
+        return current == null ? null : current.describeLapse();
+    }
+
     /** How the lease stands, in a word. */
     public String lease() {
         Membership current = membership;

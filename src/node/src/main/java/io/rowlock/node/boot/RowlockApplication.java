@@ -10,6 +10,8 @@ import io.rowlock.broker.cluster.ClusterMetadata;
 import io.rowlock.broker.cluster.Membership;
 import io.rowlock.broker.cluster.SeenHistory;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.database.Failover;
+import io.rowlock.node.database.Pools;
 import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.ChangeAnnouncements;
 import io.rowlock.node.metadata.PostgresMetadataStore;
@@ -34,8 +36,8 @@ public class RowlockApplication implements QuarkusApplication {
     private final Launch launch = Rowlock.launched();
     private final Clock clock = launch.environment().clock();
     private final AgroalDataSource dataSource;
-    private final AgroalDataSource leaseSource;
-    private final AgroalDataSource coordinatorSource;
+    private final Pools pools;
+    private final Failover failover;
     private final AgroalDataSource announcementSource;
     private final Flyway flyway;
     private final PostgresMetadataStore store;
@@ -46,8 +48,8 @@ public class RowlockApplication implements QuarkusApplication {
 
     RowlockApplication(
             AgroalDataSource dataSource,
-            @DataSource("lease") AgroalDataSource leaseSource,
-            @DataSource("coordinator") AgroalDataSource coordinatorSource,
+            Pools pools,
+            Failover failover,
             @DataSource("announcements") AgroalDataSource announcementSource,
             Flyway flyway,
             PostgresMetadataStore store,
@@ -56,8 +58,8 @@ public class RowlockApplication implements QuarkusApplication {
             Engine engine,
             NodeStatus status) {
         this.dataSource = dataSource;
-        this.leaseSource = leaseSource;
-        this.coordinatorSource = coordinatorSource;
+        this.pools = pools;
+        this.failover = failover;
         this.announcementSource = announcementSource;
         this.flyway = flyway;
         this.store = store;
@@ -109,13 +111,12 @@ public class RowlockApplication implements QuarkusApplication {
                         launch.embedded() == null ? settings.databaseStartTimeout() : EmbeddedPostgresStep.PATIENCE),
                 launch.embedded(),
                 databaseUrl(),
-                dataSource,
-                List.of(leaseSource, coordinatorSource),
+                pools,
                 new SchemaMigration(dataSource, flyway, launch.guard())));
         steps.add(membership);
         steps.add(new MetadataStep(
                 metadata,
-                new ChangeAnnouncements(announcementSource, scheduler, metadata),
+                new ChangeAnnouncements(announcementSource, failover, scheduler, metadata),
                 () -> membership.membership().registered().version()));
         steps.add(new EngineStep(
                 engine,
@@ -131,6 +132,7 @@ public class RowlockApplication implements QuarkusApplication {
                         groupStore,
                         metadata)));
         steps.add(new NativeHeapStep(scheduler));
+        steps.add(new LeaseReminderStep(scheduler, membership.membership()));
         steps.add(new ReadyStep(membership.membership()));
         return steps;
     }

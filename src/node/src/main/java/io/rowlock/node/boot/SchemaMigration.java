@@ -1,12 +1,9 @@
 package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
-import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration;
-import io.agroal.api.configuration.supplier.AgroalConnectionFactoryConfigurationSupplier;
-import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
+import io.rowlock.node.database.DirectConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Properties;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -33,14 +30,12 @@ final class SchemaMigration {
     private static final System.Logger LOG = System.getLogger(SchemaMigration.class.getName());
 
     /** All who want a table queue behind a statement that waits to change it, the renewals of leases among them. */
-    private static final String OPTIONS =
-            " -c statement_timeout=0 -c idle_in_transaction_session_timeout=0 -c lock_timeout=1s";
+    private static final String LOCK_TIMEOUT = "1s";
 
     private static final String LAST_OF_FIRST_HISTORY = "16";
     private static final String SECOND_HISTORY = "flyway_schema_history_2";
 
     private static final String LOCK_NOT_AVAILABLE = "55P03";
-    private static final int CONNECTIONS = 4;
 
     private final AgroalDataSource limited;
     private final Flyway flyway;
@@ -66,7 +61,7 @@ final class SchemaMigration {
         try (Connection connection = limited.getConnection()) {
             precondition.check(connection);
         }
-        try (AgroalDataSource unlimited = unlimited()) {
+        try (AgroalDataSource unlimited = DirectConnections.withoutTimeouts(limited, LOCK_TIMEOUT)) {
             configure(unlimited).target(LAST_OF_FIRST_HISTORY).load().migrate();
             configure(unlimited)
                     .table(SECOND_HISTORY)
@@ -94,25 +89,6 @@ final class SchemaMigration {
             }
         }
         return false;
-    }
-
-    private AgroalDataSource unlimited() throws SQLException {
-        AgroalConnectionFactoryConfiguration known =
-                limited.getConfiguration().connectionPoolConfiguration().connectionFactoryConfiguration();
-        AgroalConnectionFactoryConfigurationSupplier factory = new AgroalConnectionFactoryConfigurationSupplier()
-                .connectionProviderClass(known.connectionProviderClass())
-                .jdbcUrl(known.jdbcUrl())
-                .loginTimeout(known.loginTimeout())
-                .principal(known.principal());
-        known.credentials().forEach(factory::credential);
-        known.securityProviders().forEach(factory::addSecurityProvider);
-        Properties properties = known.jdbcProperties();
-        properties.stringPropertyNames().forEach(name -> factory.jdbcProperty(name, properties.getProperty(name)));
-        factory.jdbcProperty("socketTimeout", "0")
-                .jdbcProperty("options", properties.getProperty("options", "") + OPTIONS);
-        return AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
-                .connectionPoolConfiguration(
-                        pool -> pool.maxSize(CONNECTIONS).connectionFactoryConfiguration(() -> factory.get())));
     }
 
     /** Says once that the schema changes, so that nobody takes a long migration for a node that hangs. */

@@ -112,7 +112,9 @@ public class NodeHealth {
             String wrong = status.deposed() == null
                     ? wrong(BrokerHealth::cutOff)
                     : "the other nodes took this one for dead; it registers anew by itself";
-            return describe("lease", wrong).withData("lease", status.lease()).build();
+            HealthCheckResponseBuilder response = describe("lease", wrong).withData("lease", status.lease());
+            String lapse = status.lapse();
+            return (lapse == null ? response : response.withData("warning", lapse)).build();
         };
     }
 }

@@ -1,9 +1,11 @@
 package io.rowlock.node.metadata;
 
 import io.rowlock.broker.cluster.ClusterMetadata;
+import io.rowlock.node.database.Failover;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.WorkerPool;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -22,10 +24,11 @@ public final class ChangeAnnouncements implements AutoCloseable {
     /** After so long without a word the connection has to show that it lives: one that was cut somewhere says nothing either. */
     private static final int SILENCE_MILLIS = 10_000;
 
-    private static final int ANSWER_SECONDS = 3;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final DataSource source;
+    private final Failover failover;
+    private final Runnable onFailover = this::reconnect;
     private final Scheduler scheduler;
     private final ClusterMetadata metadata;
     private final WorkerPool thread = new WorkerPool(
@@ -36,8 +39,9 @@ public final class ChangeAnnouncements implements AutoCloseable {
     private boolean closed;
 
     /** @param source of connections that end when they are closed: one that listens is of no use to others */
-    public ChangeAnnouncements(DataSource source, Scheduler scheduler, ClusterMetadata metadata) {
+    public ChangeAnnouncements(DataSource source, Failover failover, Scheduler scheduler, ClusterMetadata metadata) {
         this.source = source;
+        this.failover = failover;
         this.scheduler = scheduler;
         this.metadata = metadata;
     }
@@ -50,6 +54,7 @@ public final class ChangeAnnouncements implements AutoCloseable {
     }
 
     private void listen() {
+        failover.addListener(onFailover);
         try (Connection connection = source.getConnection()) {
             PgConnection driver = connection.unwrap(PgConnection.class);
             if (adopt(driver)) {
@@ -59,6 +64,7 @@ public final class ChangeAnnouncements implements AutoCloseable {
             // If PostgreSQL is away, the polls say so.
             LOG.log(System.Logger.Level.DEBUG, "Hears no announcements of changes: {0}", e.getMessage());
         } finally {
+            failover.removeListener(onFailover);
             metadata.changesAreAnnounced(false);
             scheduler.schedule(PAUSE, this::start);
         }
@@ -77,9 +83,28 @@ public final class ChangeAnnouncements implements AutoCloseable {
         while (true) {
             if (connection.getNotifications(SILENCE_MILLIS).length > 0) {
                 metadata.refresh();
-            } else if (!connection.isValid(ANSWER_SECONDS)) {
-                throw new SQLException("PostgreSQL does not answer");
+            } else if (isReadOnly(connection)) {
+                failover.serverIsReadOnly();
+                return;
             }
+        }
+    }
+
+    /** A former primary sends no notifications and no error. If it does not respond at all, the socket timeout ends the query. */
+    private static boolean isReadOnly(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
+            return row.next() && row.getString(1).equals("on");
+        }
+    }
+
+    private synchronized void reconnect() {
+        try {
+            if (listening != null) {
+                listening.abort(Runnable::run);
+            }
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot close the LISTEN connection after a failover", e);
         }
     }
 

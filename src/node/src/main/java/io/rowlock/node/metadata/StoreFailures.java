@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** Tells a database that is away, whose answer can be asked for again, from a defect. */
 final class StoreFailures {
 
-    /** Classes of SQL states: connection, resources, operator intervention, system error. */
-    private static final Set<String> AWAY = Set.of("08", "53", "57", "58");
+    /** Classes of SQL states: connection, authentication, resources, operator intervention, system error. */
+    private static final Set<String> AWAY = Set.of("08", "28", "53", "57", "58");
 
     /** The pool lost its patience while the driver tried to connect, and the driver says no more than that it did not expect this. */
     private static final String INTERRUPTED = "99999";
 
-    /** A primary that became a standby refuses to write. */
-    private static final Set<String> AWAY_STATES = Set.of("25006", INTERRUPTED);
+    /** A primary that became a standby refuses to write, or an operator revoked a privilege. */
+    private static final Set<String> AWAY_STATES = Set.of("25006", "42501", INTERRUPTED);
 
     /** Rolled back for certain: the server's limit on a statement's time, or on its wait for a lock, was reached. */
     private static final Set<String> TIMED_OUT = Set.of("57014", "55P03");
@@ -29,8 +29,8 @@ final class StoreFailures {
      */
     private static final Set<String> ROLLED_BACK = Set.of("40001", "40P01", "25P03");
 
-    /** A connection that broke since it was last used: closed by the server, or by the server's end. */
-    private static final Set<String> BROKEN = Set.of("08003", "08006", "57P01", "57P02");
+    /** A connection that broke since it was last used: closed by the server, by the server's end, or after a failover. */
+    private static final Set<String> BROKEN = Set.of("08003", "08006", "57P01", "57P02", "25006");
 
     /** The table, the schema or the database does not exist. */
     private static final Set<String> NO_SCHEMA = Set.of("42P01", "3F000", "3D000");

@@ -8,6 +8,7 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.api.security.NamePrincipal;
 import io.agroal.api.security.SimplePassword;
+import io.rowlock.node.database.Pools;
 import io.rowlock.node.metadata.TestDatabase;
 import io.rowlock.node.postgres.EmbeddedPostgres;
 import io.rowlock.ports.SystemClock;
@@ -203,8 +204,7 @@ class SchemaMigrationTest {
                 new Patience(new SystemClock(), scheduler, Duration.ofMinutes(8)),
                 null,
                 postgres.jdbcUrl(),
-                limited,
-                List.of(),
+                new Pools(limited, limited, limited, limited),
                 migration("again", "ALTER TABLE public.busy ADD COLUMN more int"));
         CompletableFuture<Void> start;
         try (Connection user = postgresConnection();

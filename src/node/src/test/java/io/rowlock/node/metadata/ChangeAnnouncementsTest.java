@@ -9,6 +9,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.ClusterMetadata;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.MetadataStore;
+import io.rowlock.node.database.Failover;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
 import io.rowlock.testkit.wait.Wait;
@@ -34,6 +35,7 @@ class ChangeAnnouncementsTest {
     private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
     private final SystemScheduler scheduler = new SystemScheduler("test-scheduler", uncaught::add);
     private final AgroalDataSource dataSource;
+    private final Failover failover;
     private final MetadataStore other;
     private final PostgresMetadataStore own;
     private final ClusterMetadata metadata;
@@ -44,13 +46,15 @@ class ChangeAnnouncementsTest {
             AgroalDataSource dataSource,
             @DataSource("lease") AgroalDataSource leaseSource,
             @DataSource("announcements") AgroalDataSource announcementSource,
+            Failover failover,
             PostgresMetadataStore other,
             MetadataAdministration administration) {
         this.dataSource = dataSource;
+        this.failover = failover;
         this.other = other;
         this.own = new PostgresMetadataStore(dataSource, leaseSource, administration);
         this.metadata = new ClusterMetadata(own, new SystemClock(), scheduler, Duration.ofDays(365));
-        this.announcements = new ChangeAnnouncements(announcementSource, scheduler, metadata);
+        this.announcements = new ChangeAnnouncements(announcementSource, failover, scheduler, metadata);
     }
 
     @BeforeEach
@@ -87,6 +91,15 @@ class ChangeAnnouncementsTest {
         for (int i = 0; i < 5; i++) {
             changeAndHear();
         }
+    }
+
+    @Test
+    void aFailoverReplacesTheListeningConnection() throws Exception {
+        String listening = "SELECT coalesce(max(pid), 0)" + LISTENERS + " AND query ~ '^(LISTEN|SHOW)'";
+        long before = Wait.await("a connection listens").until(() -> number(listening), pid -> pid != 0);
+        failover.serverIsReadOnly();
+        Wait.until("it is closed", () -> number("SELECT count(*)" + LISTENERS + " AND pid = " + before) == 0);
+        changeAndHear();
     }
 
     @Test

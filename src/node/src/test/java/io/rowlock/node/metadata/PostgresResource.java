@@ -67,8 +67,9 @@ public final class PostgresResource implements QuarkusTestResourceLifecycleManag
                 "0",
                 "quarkus.transaction-manager.default-transaction-timeout",
                 "10M"));
-        for (String pool : List.of("", "lease.", "coordinator.")) {
-            bePatient(config, "quarkus.datasource." + pool + "jdbc.");
+        bePatient(config, "quarkus.datasource.jdbc.");
+        for (String pool : List.of("lease", "coordinator", "announcements")) {
+            config.put("quarkus.datasource." + pool + ".jdbc.additional-jdbc-properties.socketTimeout", "120");
         }
         return config;
     }

@@ -10,8 +10,19 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreFailuresTest {
+
+    /** A read-only server, a rotated password, an expired certificate, a revoked privilege. */
+    @ParameterizedTest
+    @ValueSource(strings = {"25006", "28P01", "28000", "42501"})
+    void aServerThatRejectsTheNodeIsAnOutageAndNoDefect(String state) {
+        assertThat(StoreFailures.translate(new SQLException("rejected", state)))
+                .isInstanceOf(MetadataUnavailableException.class)
+                .hasMessageContaining("rejected");
+    }
 
     @Test
     void aDatabaseThatWasReplacedByAnEmptyOneIsAnOutageWithCures() {

@@ -1,0 +1,86 @@
+package io.rowlock.node.database;
+
+import io.agroal.api.AgroalDataSource.FlushMode;
+import io.agroal.api.configuration.AgroalConnectionPoolConfiguration.ExceptionSorter;
+import io.agroal.api.exceptionsorter.PostgreSQLExceptionSorter;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.SystemClock;
+import jakarta.inject.Singleton;
+import java.security.Security;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Replaces all connections when one of them finds its server read-only. After a failover behind one host name, open connections
+ * can stay on the former primary. A connection that only reads would never fail there, and would return stale rows. Thread-safe.
+ */
+@Singleton
+public final class Failover {
+
+    private static final System.Logger LOG = System.getLogger(Failover.class.getName());
+    private static final String READ_ONLY_TRANSACTION = "25006";
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+    private static final String DNS_CACHE_SECONDS = "networkaddress.cache.ttl";
+
+    private final ExceptionSorter brokenConnections = new PostgreSQLExceptionSorter();
+    private final Clock clock = new SystemClock();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Pools pools;
+
+    // Guarded by this.
+    private long nextLogNanos = clock.monotonicNanos();
+
+    Failover(Pools pools) {
+        this.pools = pools;
+    }
+
+    /**
+     * Makes the JVM cache addresses for 1 s instead of 30 s, unless the operator has chosen a time. A managed service moves its
+     * host name to the new primary. Call this before the first lookup.
+     */
+    public static void shortenDnsCache() {
+        if (Security.getProperty(DNS_CACHE_SECONDS) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty(DNS_CACHE_SECONDS, "1");
+        }
+    }
+
+    /** Whether a pool must drop the connection that threw this exception. */
+    boolean isFatal(SQLException failure) {
+        if (READ_ONLY_TRANSACTION.equals(failure.getSQLState())) {
+            serverIsReadOnly();
+            return true;
+        }
+        return brokenConnections.isFatal(failure);
+    }
+
+    /** Drops idle connections now, and the others when they return to their pools. Does not block. */
+    public void serverIsReadOnly() {
+        if (isTimeToLog()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The PostgreSQL server has become read-only, as after a failover. Reconnecting to find the primary.");
+        }
+        pools.flush(FlushMode.GRACEFUL);
+        listeners.forEach(Runnable::run);
+    }
+
+    private synchronized boolean isTimeToLog() {
+        long now = clock.monotonicNanos();
+        if (now - nextLogNanos < 0) {
+            return false;
+        }
+        nextLogNanos = now + LOG_INTERVAL.toNanos();
+        return true;
+    }
+
+    /** Registers an action that drops a connection outside the pools. The action must not block. */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    public void removeListener(Runnable listener) {
+        listeners.remove(listener);
+    }
+}

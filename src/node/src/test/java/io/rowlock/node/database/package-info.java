@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.database;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package io.rowlock.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** A node behind PgBouncer, on a database whose defaults do not suit Rowlock. */
+class PgBouncerTest {
+    private static final int DATABASE_EXIT_CODE = 4;
+
+    private static PostgresServer postgres;
+    private static PgBouncer bouncer;
+
+    @BeforeAll
+    static void start() throws IOException, SQLException {
+        assumeTrue(Target.current() == Target.ROWLOCK);
+        RequiredTool.isThere(Files.isExecutable(PgBouncer.PROGRAM), "PgBouncer", "apt-get install pgbouncer");
+        postgres = PostgresServer.start(TestServers.freshHome("pgbouncer-postgres"));
+        try (Connection connection = postgres.access().connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("ALTER DATABASE postgres SET default_transaction_isolation = 'repeatable read'");
+            statement.execute("ALTER DATABASE postgres SET synchronous_commit = off");
+        }
+        bouncer = new PgBouncer(postgres, TestServers.freshHome("pgbouncer"));
+    }
+
+    @AfterAll
+    static void close() {
+        if (bouncer != null) {
+            bouncer.close();
+        }
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+
+    @Test
+    void sessionModeServesConcurrentChanges() {
+        try (RowlockProcess node =
+                TestServers.node("session-mode", bouncer.access("session").nodeSettings())) {
+            node.start();
+            try (Admin first = Clients.admin(node);
+                    Admin second = Clients.admin(node)) {
+                IntStream.range(0, 24)
+                        .mapToObj(i -> (i % 2 == 0 ? first : second)
+                                .createTopics(List.of(new NewTopic("topic-" + i, 1, (short) 1)))
+                                .all())
+                        .toList()
+                        .forEach(Clients::done);
+                TopicPartition partition = new TopicPartition("topic-0", 0);
+                Clients.fill(node, List.of(partition), 3);
+                Clients.done(first.alterConsumerGroupOffsets("readers", Map.of(partition, new OffsetAndMetadata(2)))
+                        .all());
+                assertThat(Clients.committed(second, "readers")).isEqualTo(Map.of(partition, 2L));
+            }
+            assertThat(node.output()).contains("synchronous_commit=off").doesNotContain("could not serialize");
+        }
+    }
+
+    @Test
+    void transactionModeEndsTheStartWithTheReason() {
+        try (RowlockProcess node = TestServers.node(
+                "transaction-mode", bouncer.access("transaction").nodeSettings())) {
+            node.launch();
+            assertThat(node.awaitExit(Clients.PATIENCE)).as(node::output).isEqualTo(DATABASE_EXIT_CODE);
+            assertThat(node.standardError())
+                    .hasLineCount(1)
+                    .contains("pool_mode=transaction", "LISTEN", "Use pool_mode=session")
+                    .doesNotContain("password");
+        }
+    }
+}
