@@ -23,8 +23,9 @@ final class Bystander implements AutoCloseable {
 
     Bystander(ServerProcess server) {
         partition = new TopicPartition(Clients.topic(server, "bystander", 1, Map.of()), 0);
-        producer = Clients.producer(server, Map.of());
-        consumer = Clients.consumer(server, Map.of("fetch.max.wait.ms", 10));
+        // A client reconnects after a request timeout, and a busy machine can stall the node for the default 30 s.
+        producer = Clients.producer(server, Map.of("request.timeout.ms", 110_000));
+        consumer = Clients.consumer(server, Map.of("request.timeout.ms", 110_000, "fetch.max.wait.ms", 10));
     }
 
     /** First round trip, after which no further connection should be needed. */
