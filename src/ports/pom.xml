@@ -14,6 +14,22 @@
   <name>Rowlock :: ports</name>
   <description>Clock, randomness, disk, scheduling: the ports through which everything that waits or is chosen by chance enters</description>
 
-  <dependencies>
-  </dependencies>
+  <profiles>
+    <!-- A build with -Dquickly neither builds nor resolves these. -->
+    <profile>
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!quickly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.jimfs</groupId>
+          <artifactId>jimfs</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

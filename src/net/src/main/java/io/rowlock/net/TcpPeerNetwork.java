@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.SystemErrors;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
 import java.net.ConnectException;
@@ -22,9 +23,6 @@ import java.util.concurrent.TimeUnit;
 /** Connections to other nodes over TCP, spread over Vert.x's event loops. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that closes is heard of by its handler
 public final class TcpPeerNetwork implements PeerNetwork {
-    /** What operating systems say when nobody listens. Other reasons come as the same exception. */
-    private static final String REFUSED = "Connection refused";
-
     /** What half-received answers may take together; a longer one is received alone. */
     private static final long ANSWER_BYTES = 64 << 20;
     /** A peer that behaves strangely must not fill the log. */
@@ -37,6 +35,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
     private final ConnectionResources shared;
     private final String clientId;
     private final boolean inProcess;
+    private final SystemErrors errors = SystemErrors.load();
 
     /**
      * With bounds apart from those of the connections that others open to this node, so that clients who use theirs up
@@ -152,9 +151,10 @@ public final class TcpPeerNetwork implements PeerNetwork {
         }
     }
 
-    private static boolean isRefusal(Throwable cause) {
+    /** A timeout, and with a native transport any other error, has the same exception class as a refusal. */
+    private boolean isRefusal(Throwable cause) {
         return cause instanceof ConnectException
                 && !(cause instanceof ConnectTimeoutException)
-                && String.valueOf(cause.getMessage()).contains(REFUSED);
+                && errors.is(SystemErrors.Kind.CONNECTION_REFUSED, cause);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,11 @@ public interface Disk {
 
     /** The wall-clock time of the last write to a file, in milliseconds. A rename does not change it. */
     long lastModifiedMillis(Path file) throws IOException;
+
+    /** Whether names that differ only in case are the same file. The given file exists, and its name has lower-case letters. */
+    default boolean ignoresCase(Path file) throws IOException {
+        return exists(file.resolveSibling(String.valueOf(file.getFileName()).toUpperCase(Locale.ROOT)));
+    }
 
     /** Creates a directory with its parents; does nothing if it exists. */
     void createDirectories(Path directory) throws IOException;
@@ -68,8 +74,7 @@ public interface Disk {
     DiskLock tryLock(Path file) throws IOException;
 
     /**
-     * Whether another process holds the lock on {@code file}; takes none and writes nothing. Not to be asked where this
-     * process holds it itself.
+     * Whether another process, or another caller in this one, holds the lock on {@code file}; takes none and writes nothing.
      */
     boolean isLockedByAnother(Path file) throws IOException;
 

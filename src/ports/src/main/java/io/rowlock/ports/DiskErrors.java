@@ -1,26 +1,57 @@
 package io.rowlock.ports;
 
+import io.rowlock.ports.SystemErrors.Kind;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
-/** Tells what an operator can mend from a broken disk: Java gives both the same exception, with the system's own message. */
+/** Separates errors that an operator can fix from a broken disk. Java throws the same exception for both. */
 final class DiskErrors {
 
-    private static final List<String> FULL = List.of("No space left on device", "Disk quota exceeded");
+    /** A file system may need this much for its own structures when a file is created or extended. */
+    private static final long OVERHEAD_BYTES = 64 << 10;
 
-    private static final List<String> TOO_MANY_OPEN = List.of("Too many open files");
+    private final SystemErrors system;
 
-    private DiskErrors() {}
+    DiskErrors(SystemErrors system) {
+        this.system = system;
+    }
 
     /** Names need room too: creating, renaming and syncing a directory fail in the same way as writing does. */
-    static IOException classify(IOException e) {
-        String message = e.getMessage();
-        if (message != null && FULL.stream().anyMatch(message::contains)) {
-            return new DiskFullException(message, e);
+    IOException classify(IOException e) {
+        if (system.is(Kind.NO_SPACE, e)) {
+            return new DiskFullException(String.valueOf(e.getMessage()), e);
         }
-        if (message != null && TOO_MANY_OPEN.stream().anyMatch(message::contains)) {
-            return new TooManyOpenFilesException(message, e);
+        if (system.is(Kind.TOO_MANY_OPEN_FILES, e)) {
+            return new TooManyOpenFilesException(String.valueOf(e.getMessage()), e);
         }
         return e;
+    }
+
+    /**
+     * Classifies a failure to add {@code bytes} to {@code path}. If the message is unknown, as on a translated Windows, the free
+     * space decides.
+     */
+    IOException classifyWrite(IOException e, Path path, long bytes) {
+        IOException classified = classify(e);
+        boolean unspecific =
+                classified.getClass() == IOException.class || classified.getClass() == FileSystemException.class;
+        Path directory = path.toAbsolutePath().getParent();
+        try {
+            if (unspecific
+                    && directory != null
+                    && Files.getFileStore(directory).getUsableSpace() < bytes + OVERHEAD_BYTES) {
+                return new DiskFullException(String.valueOf(e.getMessage()), e);
+            }
+        } catch (IOException spaceUnknown) {
+            e.addSuppressed(spaceUnknown);
+        }
+        return classified;
+    }
+
+    /** Whether the file system does not implement the operation. */
+    boolean isUnsupported(IOException e) {
+        return system.is(Kind.NOT_SUPPORTED, e);
     }
 }

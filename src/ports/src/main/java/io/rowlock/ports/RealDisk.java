@@ -3,10 +3,11 @@ package io.rowlock.ports;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ public final class RealDisk implements Disk {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final String pageCacheId = bootId();
+    private final DiskErrors errors = new DiskErrors(SystemErrors.load());
 
     /** Where the machine cannot be asked, every process counts as having met another one: that is always safe. */
     private static String bootId() {
@@ -40,20 +42,28 @@ public final class RealDisk implements Disk {
 
     @Override
     public DiskFile openOrCreate(Path file) throws IOException {
-        return open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        try {
+            return open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw errors.classifyWrite(e, file, 0);
+        }
     }
 
     @Override
     public DiskFile openForRead(Path file) throws IOException {
-        return open(file, StandardOpenOption.READ);
+        try {
+            // Windows syncs a file only through a handle that may write. Through another one, the JDK silently does
+            // nothing.
+            return isPosix(file) || !Files.isWritable(file)
+                    ? open(file, StandardOpenOption.READ)
+                    : open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw errors.classify(e);
+        }
     }
 
-    private static DiskFile open(Path file, OpenOption... options) throws IOException {
-        try {
-            return new RealDiskFile(FileChannel.open(file, options));
-        } catch (IOException e) {
-            throw DiskErrors.classify(e);
-        }
+    private DiskFile open(Path file, OpenOption... options) throws IOException {
+        return new RealDiskFile(FileChannel.open(file, options), file, errors);
     }
 
     @Override
@@ -95,7 +105,7 @@ public final class RealDisk implements Disk {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
-            throw DiskErrors.classify(e);
+            throw errors.classifyWrite(e, directory, 0);
         }
     }
 
@@ -115,56 +125,62 @@ public final class RealDisk implements Disk {
     @Override
     public void move(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            if (isPosix(from)) {
+                rename(from, to);
+            } else {
+                SharingViolations.move(from, to, RealDisk::rename);
+            }
         } catch (IOException e) {
-            throw DiskErrors.classify(e);
+            throw errors.classify(e);
         }
+    }
+
+    private static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Override
     public void deleteIfExists(Path path) throws IOException {
-        Files.deleteIfExists(path);
+        if (isPosix(path)) {
+            Files.deleteIfExists(path);
+        } else {
+            SharingViolations.retry(() -> Files.deleteIfExists(path));
+        }
     }
 
+    /**
+     * Does nothing where a directory cannot be synced, as PostgreSQL does. Windows cannot open a directory, and some shared folders
+     * and network file systems do not implement the call.
+     */
     @Override
     public void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException e) {
-            throw DiskErrors.classify(e);
+            boolean cannotOpen =
+                    e instanceof AccessDeniedException || (e instanceof FileSystemException && !isPosix(directory));
+            if (!(cannotOpen || errors.isUnsupported(e)) || !Files.isDirectory(directory)) {
+                throw errors.classify(e);
+            }
         }
     }
 
     @Override
     public long usableBytes(Path path) throws IOException {
         // One system call; but it gives 0 for an error too, and then the slow way says what it is.
-        long usable = path.toFile().getUsableSpace();
+        long usable = isNative(path) ? path.toFile().getUsableSpace() : 0;
         return usable > 0 ? usable : Files.getFileStore(path).getUsableSpace();
     }
 
     @Override
     public long totalBytes(Path path) throws IOException {
-        long total = path.toFile().getTotalSpace();
+        long total = isNative(path) ? path.toFile().getTotalSpace() : 0;
         return total > 0 ? total : Files.getFileStore(path).getTotalSpace();
     }
 
     @Override
     public @Nullable DiskLock tryLock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            FileLock lock = channel.tryLock();
-            if (lock != null) {
-                return channel::close;
-            }
-        } catch (OverlappingFileLockException heldInThisProcess) {
-            channel.close();
-            return null;
-        } catch (IOException | RuntimeException e) {
-            channel.close();
-            throw e;
-        }
-        channel.close();
-        return null;
+        return LockFile.tryExclusive(file);
     }
 
     @Override
@@ -173,9 +189,17 @@ public final class RealDisk implements Disk {
             return false;
         }
         // Shared, and let go at once: a node that starts at this very moment might be refused, and start again.
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-                FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
+        try (LockFile lock = LockFile.tryShared(file)) {
             return lock == null;
         }
+    }
+
+    private static boolean isNative(Path path) {
+        return path.getFileSystem().equals(FileSystems.getDefault());
+    }
+
+    /** False on Windows. */
+    static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
 
 /**
  * A file behind a {@link FileChannel}. Threads that use it must not be interrupted: an interrupt during an operation
@@ -16,12 +17,16 @@ final class RealDiskFile implements DiskFile {
     private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
 
     private final FileChannel channel;
+    private final Path path;
+    private final DiskErrors errors;
 
     /** Where the channel stands: only gathering writes use and move it, and only the one writing thread calls them. */
     private long writePosition = -1;
 
-    RealDiskFile(FileChannel channel) {
+    RealDiskFile(FileChannel channel, Path path, DiskErrors errors) {
         this.channel = channel;
+        this.path = path;
+        this.errors = errors;
     }
 
     @Override
@@ -38,7 +43,8 @@ final class RealDiskFile implements DiskFile {
                 writeAll(position, buffers);
             }
         } catch (IOException e) {
-            throw DiskErrors.classify(e);
+            throw errors.classifyWrite(
+                    e, path, Stream.of(buffers).mapToLong(ByteBuffer::remaining).sum());
         }
     }
 
@@ -94,7 +100,7 @@ final class RealDiskFile implements DiskFile {
         try {
             channel.force(false);
         } catch (IOException e) {
-            throw DiskErrors.classify(e);
+            throw errors.classify(e);
         }
     }
 

@@ -292,6 +292,11 @@ public final class SimDisk implements Disk {
     }
 
     @Override
+    public boolean ignoresCase(Path file) {
+        return false;
+    }
+
+    @Override
     public synchronized boolean isLockedByAnother(Path file) {
         return locks.contains(file.toAbsolutePath().normalize());
     }

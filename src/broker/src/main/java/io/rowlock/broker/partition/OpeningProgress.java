@@ -3,6 +3,7 @@ package io.rowlock.broker.partition;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,7 @@ public final class OpeningProgress {
         }
         told = done < all;
         return String.format(
+                Locale.ROOT,
                 "Opened %,d of %,d partitions in %d s, %,.1f MB of batches looked at",
                 done - openedBefore,
                 all - openedBefore,

@@ -35,7 +35,7 @@ final class MembershipRows {
             )
             SELECT
                 (SELECT count(*) FROM changed),
-                ARRAY(SELECT DISTINCT topic_id FROM changed LIMIT %d)
+                ARRAY(SELECT DISTINCT topic_id FROM changed LIMIT %s)
             """.formatted(ClusterLock.TOPICS_LISTED + 1);
 
     private static final String STAYING = """
