@@ -178,7 +178,8 @@ final class ServedApis {
         BrokerSettings settings = config.settings();
         MetadataStore store = stores.metadata();
         Supplier<@Nullable String> shortage = upkeep.diskReserve()::shortage;
-        TopicCreator creator = new TopicCreator(store, served, clock, shortage);
+        TopicCreator creator = new TopicCreator(
+                store, served, clock, shortage, upkeep.contents().ignoresCase());
         TopicDeleter deleter = new TopicDeleter(store, served, creator, clock);
         PartitionAdder adder = new PartitionAdder(store, image, served, clock, random, shortage);
         AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, random);

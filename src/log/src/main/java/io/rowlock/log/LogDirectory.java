@@ -48,6 +48,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Path root;
     private final Disk.DiskLock lock;
     private final UUID id;
+    private final CaseConflicts caseConflicts;
     private final OptionalLong cleanShutdownEpoch;
     private final PageCacheMark pageCache;
     private final OffsetCheckpoint recoveryPoints;
@@ -75,12 +76,14 @@ public final class LogDirectory implements AutoCloseable {
             OffsetCheckpoint logStarts,
             OffsetCheckpoint cleaned,
             OffsetCheckpoint highWatermarks,
-            SpareSpace spare) {
+            SpareSpace spare)
+            throws IOException {
         this.environment = environment;
         this.disk = environment.disk();
         this.root = root;
         this.lock = lock;
         this.id = id;
+        this.caseConflicts = new CaseConflicts(disk, root, LOCK);
         this.cleanShutdownEpoch = cleanShutdownEpoch;
         this.pageCache = pageCache;
         this.recoveryPoints = recoveryPoints;
@@ -206,6 +209,11 @@ public final class LogDirectory implements AutoCloseable {
         return root;
     }
 
+    /** Whether the file system ignores case, so that it cannot hold two topics whose names differ only in case. */
+    public boolean ignoresCase() {
+        return caseConflicts.ignoresCase();
+    }
+
     /** What the directory is on. */
     public Disk disk() {
         return disk;
@@ -259,7 +267,7 @@ public final class LogDirectory implements AutoCloseable {
     public long bytesOnDisk(TopicPartition partition) throws IOException {
         Path directory = root.resolve(partition.directoryName());
         long bytes = 0;
-        for (String name : disk.exists(directory) ? disk.list(directory) : List.<String>of()) {
+        for (String name : hasDirectory(partition) ? disk.list(directory) : List.<String>of()) {
             if (name.endsWith(LogFiles.LOG)) {
                 try (DiskFile file = disk.openForRead(directory.resolve(name))) {
                     bytes += file.size();
@@ -275,7 +283,7 @@ public final class LogDirectory implements AutoCloseable {
      */
     public void doubt(TopicPartition partition) throws IOException {
         Path directory = root.resolve(partition.directoryName());
-        if (disk.exists(directory)) {
+        if (hasDirectory(partition)) {
             FailedSyncs.mark(disk, directory.resolve(LogFiles.SYNC_FAILED));
         }
     }
@@ -284,6 +292,7 @@ public final class LogDirectory implements AutoCloseable {
     public PartitionLog openLog(
             TopicPartition partition, UUID topicId, LogConfig config, ProducerStateConfig producerConfig)
             throws IOException {
+        caseConflicts.claim(partition);
         LogOpening opening;
         synchronized (this) {
             logStarts.prepareFor(partition);
@@ -417,6 +426,7 @@ public final class LogDirectory implements AutoCloseable {
         String owner = topicId == null ? "unknown" : TopicIds.encode(topicId);
         Path aside = root.resolve(renamed(partition.directoryName(), "." + owner + LogFiles.STRAY_DIRECTORY));
         disk.move(directory, aside);
+        caseConflicts.release(partition);
         disk.syncDirectory(root);
         return aside;
     }
@@ -428,9 +438,15 @@ public final class LogDirectory implements AutoCloseable {
     public void delete(TopicPartition partition) throws IOException {
         forget(partition);
         Path directory = root.resolve(partition.directoryName());
-        if (disk.exists(directory)) {
-            purge(markDeleted(directory));
+        Path deleted = hasDirectory(partition) ? markDeleted(directory) : null;
+        caseConflicts.release(partition);
+        if (deleted != null) {
+            purge(deleted);
         }
+    }
+
+    private boolean hasDirectory(TopicPartition partition) throws IOException {
+        return disk.exists(root.resolve(partition.directoryName())) && !caseConflicts.belongsToAnother(partition);
     }
 
     /** The next log of that name has nothing to do with these checkpoints. */

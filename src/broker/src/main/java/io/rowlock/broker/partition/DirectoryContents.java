@@ -35,6 +35,11 @@ public final class DirectoryContents {
         return directory.root().toAbsolutePath().normalize().toString();
     }
 
+    /** Whether the file system ignores the case of names. */
+    public boolean ignoresCase() {
+        return directory.ignoresCase();
+    }
+
     /** Of the file system. Waits for the disk. */
     public long totalBytes() throws IOException {
         return directory.disk().totalBytes(directory.root());

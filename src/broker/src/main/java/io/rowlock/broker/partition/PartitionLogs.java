@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -340,11 +341,13 @@ public final class PartitionLogs {
 
     private CompletableFuture<Void> inOrder(
             PartitionKey key, Executor executor, Supplier<CompletableFuture<Void>> work) {
-        CompletableFuture<Void> next = underWay.compute(key.directoryName(), (name, last) -> {
+        // On some file systems, names that differ in case are the same directory.
+        String folded = key.directoryName().toLowerCase(Locale.ROOT);
+        CompletableFuture<Void> next = underWay.compute(folded, (name, last) -> {
             CompletableFuture<Void> before = last == null ? CompletableFuture.completedFuture(null) : last;
             return before.handle((done, failure) -> null).thenComposeAsync(any -> work.get(), executor);
         });
         // A later task for the directory may have taken its place meanwhile, and stays.
-        return next.whenComplete((done, failure) -> underWay.remove(key.directoryName(), next));
+        return next.whenComplete((done, failure) -> underWay.remove(folded, next));
     }
 }

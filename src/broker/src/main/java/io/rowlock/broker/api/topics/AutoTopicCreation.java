@@ -61,7 +61,7 @@ public final class AutoTopicCreation {
             // creation.
             underWay.removeIf(name -> image.topic(name) != null);
         }
-        TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat);
+        TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat, creator.ignoresCase());
         long room = PER_REQUEST_MAX - names.stream().filter(underWay::contains).count();
         for (String name : names) {
             errors.put(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);

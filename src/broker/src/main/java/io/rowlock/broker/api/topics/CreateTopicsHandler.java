@@ -117,7 +117,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         Refuse tooMany = partitions(request) > PARTITIONS_PER_REQUEST_MAX
                 ? new Refuse(ErrorCode.POLICY_VIOLATION, "Excessively large number of partitions per request.")
                 : null;
-        TopicPlanner planner = new TopicPlanner(cluster, settings.get(), random, creator::isRepeat);
+        TopicPlanner planner =
+                new TopicPlanner(cluster, settings.get(), random, creator::isRepeat, creator.ignoresCase());
         Map<String, TopicDecision> decisions = new LinkedHashMap<>();
         Map<String, String> accepted = new HashMap<>();
         for (CreatableTopic topic : request.topics()) {

@@ -32,14 +32,31 @@ public final class TopicCreator {
     private final MetadataStore store;
     private final ServedTopics served;
     private final Supplier<@Nullable String> shortage;
+    private final boolean ignoresCase;
     private final UnknownOutcomes<NewTopic> unknown;
 
     /** @param shortage why this node has no room for more, or null: a topic takes some of the disk even while it is empty */
     public TopicCreator(MetadataStore store, ServedTopics served, Clock clock, Supplier<@Nullable String> shortage) {
+        this(store, served, clock, shortage, false);
+    }
+
+    /** @param ignoresCase whether this node's file system ignores the case of names */
+    public TopicCreator(
+            MetadataStore store,
+            ServedTopics served,
+            Clock clock,
+            Supplier<@Nullable String> shortage,
+            boolean ignoresCase) {
+        this.ignoresCase = ignoresCase;
         this.store = store;
         this.served = served;
         this.shortage = shortage;
         this.unknown = new UnknownOutcomes<>(clock);
+    }
+
+    /** Whether this node cannot store two topics whose names differ only in case. */
+    boolean ignoresCase() {
+        return ignoresCase;
     }
 
     /** Whether no topic can be created now, for want of room. */

@@ -15,6 +15,7 @@ import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiPredicate;
@@ -35,9 +36,20 @@ final class TopicPlanner {
     private final Placement placement;
     private @Nullable Map<String, String> namesByCollisionKey;
 
-    /** @param isRepeat whether that topic was created by an earlier try of the same request, of unknown outcome */
+    /** Existing and planned topics by their lower-case name; null unless the file system ignores case. */
+    private final @Nullable Map<String, String> namesByLowerCase;
+
+    /**
+     * @param isRepeat whether that topic was created by an earlier try of the same request, of unknown outcome
+     * @param ignoresCase whether this node's file system ignores the case of names
+     */
     TopicPlanner(
-            MetadataImage image, BrokerSettings settings, RandomSource random, BiPredicate<String, UUID> isRepeat) {
+            MetadataImage image,
+            BrokerSettings settings,
+            RandomSource random,
+            BiPredicate<String, UUID> isRepeat,
+            boolean ignoresCase) {
+        this.namesByLowerCase = ignoresCase ? new HashMap<>() : null;
         this.image = image;
         this.settings = settings;
         this.random = random;
@@ -84,7 +96,25 @@ final class TopicPlanner {
                 return nameTaken(name, colliding);
             }
         }
-        return null;
+        return checkCase(name);
+    }
+
+    private @Nullable Refuse checkCase(String name) {
+        Map<String, String> names = namesByLowerCase;
+        if (names == null) {
+            return null;
+        }
+        if (names.isEmpty()) {
+            image.topics().forEach(topic -> names.put(topic.name().toLowerCase(Locale.ROOT), topic.name()));
+        }
+        String other = names.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
+        return other == null || other.equals(name)
+                ? null
+                : new Refuse(
+                        ErrorCode.INVALID_TOPIC_EXCEPTION,
+                        "Topic '" + name + "' collides with topic '" + other
+                                + "', because the broker's file system ignores"
+                                + " case. Use another name, or a case-sensitive file system.");
     }
 
     /** The refusal of a name that is taken by a topic of that name, or of one that collides with it. */
