@@ -1,6 +1,8 @@
 package io.rowlock.node.postgres;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,13 +25,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private final PostgresHome home;
     private final int port;
-    private final String password;
+    private final Password password;
     private final Thread keeper;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile @Nullable Postmaster postmaster;
     private volatile boolean closing;
 
-    private EmbeddedPostgres(PostgresHome home, @Nullable Postmaster orphan, int port, String password) {
+    private EmbeddedPostgres(PostgresHome home, @Nullable Postmaster orphan, int port, Password password) {
         this.home = home;
         this.postmaster = orphan;
         this.port = port;
@@ -44,9 +46,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
      * @throws EmbeddedPostgresException if it is clear already that it cannot start
      */
     public static EmbeddedPostgres launch(Path dataDirectory) {
+        // Rejects an unsupported platform before anything is written.
+        var unused = Platform.current().archive();
         try {
             PostgresHome home = PostgresHome.in(dataDirectory);
-            String password = home.password();
+            Password password = Password.load(home);
             Postmaster orphan = Postmaster.running(home);
             PostmasterFile file = orphan == null ? null : PostmasterFile.read(home.data());
             int port = file == null ? home.port() : file.port();
@@ -73,7 +77,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     public String password() {
-        return password;
+        return password.text();
     }
 
     /** The server's process, or -1 while there is none. */
@@ -109,10 +113,29 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private static EmbeddedPostgresException failure(Path where, Throwable cause) {
+        if (cause instanceof FileSystemException file && file.getFile() != null) {
+            String owner = foreignOwner(Path.of(file.getFile()));
+            if (owner != null) {
+                return new EmbeddedPostgresException(
+                        "The embedded PostgreSQL cannot use " + file.getFile() + ", which belongs to user " + owner
+                                + ": start the node as that user, or give " + where + " to this user with chown -R.",
+                        cause);
+            }
+        }
         return new EmbeddedPostgresException(
                 "The embedded PostgreSQL in " + where + " cannot be started (" + cause + "): correct that, "
                         + EmbeddedPostgresException.CONFIGURE_ANOTHER + ".",
                 cause);
+    }
+
+    /** Returns the file's owner if that is known to be another user. */
+    private static @Nullable String foreignOwner(Path file) {
+        try {
+            String owner = Files.getOwner(file).getName();
+            return PostgresUser.isRoot() || owner.equals(System.getProperty("user.name")) ? null : owner;
+        } catch (IOException unknown) {
+            return null;
+        }
     }
 
     /** The keeper's life: start, wait for the end, and begin again unless the end was wanted. */
@@ -137,7 +160,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private Postmaster startedOrAdopted() throws IOException, InterruptedException {
         Postmaster orphan = postmaster;
-        if (orphan != null) {
+        if (orphan == null) {
+            Postmaster.stopMoved(home);
+        } else if (!password.isSetIn(home.data())) {
+            orphan.stopBecause("its password must be set");
+        } else {
             LOG.log(
                     System.Logger.Level.INFO,
                     "Taking over the embedded PostgreSQL that still runs as process {0}",
@@ -161,13 +188,18 @@ public final class EmbeddedPostgres implements AutoCloseable {
         Duration pause = FIRST_PAUSE;
         while (true) {
             try {
-                Postmaster next = Postmaster.start(home, port);
+                // Without a free file descriptor, a running server appears dead.
+                Postmaster alive = Postmaster.running(home);
+                Postmaster next = alive != null ? alive : ServerLauncher.start(home, port, password);
                 postmaster = next;
                 next.awaitReady(home, START_LIMIT);
                 return next;
             } catch (IOException | EmbeddedPostgresException e) {
                 if (!mayPass.test(e)) {
                     throw e;
+                }
+                if (e instanceof DataInUseException) {
+                    Postmaster.stopUnlisted(home);
                 }
                 pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
                 LOG.log(

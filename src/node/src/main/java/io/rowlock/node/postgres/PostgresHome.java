@@ -1,25 +1,21 @@
 package io.rowlock.node.postgres;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /** The directory that holds an embedded PostgreSQL: its programs, its data, its log, its port and its password. */
 final class PostgresHome {
 
     private static final String NAME = "postgresql";
-    private static final int PASSWORD_BYTES = 24;
+    private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+    private static final int PORT_MAX = 65_535;
 
     private final Path root;
 
@@ -32,14 +28,35 @@ final class PostgresHome {
         Path root = dataDirectory.toAbsolutePath().resolve(NAME);
         if (!Files.isDirectory(root)) {
             Files.createDirectories(root);
-            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+            FileTree.setMode(root, "rwx------");
         }
         // PostgreSQL's command line is recognised by this path, so it must not depend on how it was written.
-        return new PostgresHome(root.toRealPath());
+        Path real = root.toRealPath();
+        if (!survivesAsText(real)) {
+            throw new EmbeddedPostgresException(
+                    "The path " + real + " has characters that this locale cannot encode: start"
+                            + " the node with LC_ALL=C.UTF-8, or set another rowlock.data-dir.");
+        }
+        FileTree.grantOwnerAccess(real);
+        return new PostgresHome(real);
     }
 
+    /** Programs receive the path as text, in the locale's encoding. */
+    private static boolean survivesAsText(Path path) {
+        try {
+            return Path.of(path.toString()).equals(path);
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    /** Also true if the files cannot be read: the start then repairs their permissions, or reports the error. */
     static boolean isInitializedIn(Path dataDirectory) {
-        return new PostgresHome(dataDirectory.resolve(NAME)).isInitialized();
+        try {
+            return Initdb.hasDatabase(new PostgresHome(dataDirectory.resolve(NAME)).data());
+        } catch (IOException | UncheckedIOException unreadable) {
+            return true;
+        }
     }
 
     Path root() {
@@ -54,37 +71,22 @@ final class PostgresHome {
         return root.resolve("log");
     }
 
+    /** Where the server writes before its own log is open. */
+    Path startLog() {
+        return log().resolve("start.log");
+    }
+
     Path passwordFile() {
         return root.resolve("password");
-    }
-
-    boolean isInitialized() {
-        return Files.exists(data());
-    }
-
-    /** The password of the one role; drawn when there is no database yet. */
-    String password() throws IOException {
-        if (Files.exists(passwordFile())) {
-            return Files.readString(passwordFile()).strip();
-        }
-        if (isInitialized()) {
-            throw new EmbeddedPostgresException("The embedded PostgreSQL in " + root
-                    + " cannot be entered because the file 'password' is gone: restore it, "
-                    + EmbeddedPostgresException.CONFIGURE_ANOTHER + ".");
-        }
-        byte[] drawn = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(drawn);
-        String password = HexFormat.of().formatHex(drawn);
-        write(passwordFile(), password);
-        return password;
     }
 
     /** The port of the last start if it is still free, else any free one, remembered for the next start. */
     int port() throws IOException {
         Path file = root.resolve("port");
-        if (Files.exists(file)) {
-            int remembered = Integer.parseInt(Files.readString(file).strip());
-            if (isFree(remembered)) {
+        String text = Files.isReadable(file) ? SmallFiles.read(file).strip() : "";
+        if (PORT.matcher(text).matches()) {
+            int remembered = Integer.parseInt(text);
+            if (remembered <= PORT_MAX && isFree(remembered)) {
                 return remembered;
             }
         }
@@ -92,7 +94,7 @@ final class PostgresHome {
         try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = any.getLocalPort();
         }
-        write(file, Integer.toString(port));
+        SmallFiles.write(file, Integer.toString(port));
         return port;
     }
 
@@ -103,28 +105,6 @@ final class PostgresHome {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private void write(Path file, String content) throws IOException {
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
-        Files.deleteIfExists(partial);
-        Files.createFile(partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.US_ASCII));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-        sync();
-    }
-
-    /** Makes creations and renames in this directory survive a crash of the machine. */
-    void sync() throws IOException {
-        try (FileChannel directory = FileChannel.open(root, StandardOpenOption.READ)) {
-            directory.force(true);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.rowlock.node.postgres;
 
+import com.sun.security.auth.module.UnixSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +11,10 @@ import java.util.List;
 /**
  * The user that PostgreSQL's programs run as. They refuse to run as root, so a node of root's runs them either in a user
  * namespace where root is called {@code nobody}, with all files root's own, or as the real {@code nobody}, who then must
- * be able to reach the data directory. An existing database goes on with the user that owns it.
+ * be able to reach the data directory. An existing database goes on with the user that owns it. Both ways need Linux.
  *
  * @param prefix what stands before a program's own command line
- * @param ownerId the user who must own the files, or -1 where they stay the node's own
+ * @param ownerId the user who must own the files, or -1 if the node is not root
  */
 record PostgresUser(List<String> prefix, int ownerId) {
 
@@ -29,22 +29,24 @@ record PostgresUser(List<String> prefix, int ownerId) {
 
     /** @param unshare the program that makes a user namespace */
     static PostgresUser choose(Path home, String unshare) throws IOException {
-        if (FileTree.ownerOf(Path.of("/proc/self")) != 0) {
+        if (!isRoot()) {
             return new PostgresUser(List.of(), -1);
         }
         Path data = home.resolve("data");
         int owner = Files.exists(data) ? FileTree.ownerOf(data) : 0;
-        if (owner == 0) {
-            PostgresUser renamed = inNamespace(unshare);
-            if (renamed.works()) {
-                return renamed;
-            }
+        PostgresUser renamed = inNamespace(unshare);
+        if (owner == 0 && renamed.enters(home)) {
+            return renamed;
         }
         // Everything stays the node's own but data and log: the other user has only to pass through.
-        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx--x--x"));
+        FileTree.setMode(home, "rwx--x--x");
         PostgresUser other = as(owner == 0 ? NOBODY : owner);
         if (other.enters(home)) {
             return other;
+        }
+        // The data was moved to a place that its owner cannot reach. Root takes it over.
+        if (renamed.enters(home)) {
+            return renamed;
         }
         throw new EmbeddedPostgresException("PostgreSQL refuses to run as root, and neither a user namespace (unshare"
                 + " --user) nor another user who can enter " + home + " (setpriv) is available: start the node as an"
@@ -52,22 +54,23 @@ record PostgresUser(List<String> prefix, int ownerId) {
                 + EmbeddedPostgresException.CONFIGURE_ANOTHER + ".");
     }
 
+    static boolean isRoot() {
+        UnixSystem system = new UnixSystem();
+        // Java 17 also reports id 0 for a user without a name, as on OpenShift.
+        return system.getUid() == 0 && system.getUsername() != null;
+    }
+
     private static PostgresUser inNamespace(String unshare) {
-        return new PostgresUser(List.of(unshare, "--user", "--map-user=" + NOBODY, "--map-group=" + NOBODY, "--"), -1);
+        return new PostgresUser(List.of(unshare, "--user", "--map-user=" + NOBODY, "--map-group=" + NOBODY, "--"), 0);
     }
 
     private static PostgresUser as(int uid) {
         return new PostgresUser(List.of("setpriv", "--reuid=" + uid, "--regid=" + uid, "--clear-groups", "--"), uid);
     }
 
-    private boolean works() {
-        return Command.run(command(List.of("true")), LIMIT).exitCode() == 0;
-    }
-
     private boolean enters(Path home) {
-        return Command.run(command(List.of("test", "-x", home.toString())), LIMIT)
-                        .exitCode()
-                == 0;
+        List<String> enter = List.of(Command.SHELL, "-c", "cd \"$1\"", "sh", home.toString());
+        return Command.run(command(enter), LIMIT).exitCode() == 0;
     }
 
     /** The command line that runs {@code program} as this user. */
@@ -80,7 +83,7 @@ record PostgresUser(List<String> prefix, int ownerId) {
     /** Makes everything in {@code path} this user's. */
     void own(Path path) throws IOException {
         if (ownerId >= 0) {
-            FileTree.changeOwner(path, ownerId, ownerId);
+            FileTree.changeOwner(path.toRealPath(), ownerId, ownerId);
         }
     }
 }

@@ -68,7 +68,9 @@ class ClusterGuardTest {
         ClusterGuard guard = guard(MEMBER);
         assertRejected(guard::checkEmbedded, "no embedded PostgreSQL", "jdbc.url", "backup", "rebuild");
         assertThat(directory).isEmptyDirectory();
-        Files.createDirectories(directory.resolve("postgresql/data"));
+        Path global = Files.createDirectories(directory.resolve("postgresql/data/global"));
+        assertRejected(guard::checkEmbedded, "no embedded PostgreSQL");
+        Files.createFile(global.resolve("pg_control"));
         assertThatCode(guard::checkEmbedded).doesNotThrowAnyException();
     }
 

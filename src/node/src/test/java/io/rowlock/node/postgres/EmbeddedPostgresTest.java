@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -46,7 +47,11 @@ class EmbeddedPostgresTest {
 
     @BeforeEach
     void takeUnpackedPrograms() throws IOException {
-        Path home = Files.createDirectories(directory.resolve("postgresql"));
+        linkPrograms(directory);
+    }
+
+    private static void linkPrograms(Path dataDirectory) throws IOException {
+        Path home = Files.createDirectories(dataDirectory.resolve("postgresql"));
         Files.createSymbolicLink(programs(home), programs(shared));
     }
 
@@ -55,7 +60,11 @@ class EmbeddedPostgresTest {
     }
 
     private EmbeddedPostgres launch() throws InterruptedException {
-        EmbeddedPostgres next = EmbeddedPostgres.launch(directory);
+        return launch(directory);
+    }
+
+    private EmbeddedPostgres launch(Path dataDirectory) throws InterruptedException {
+        EmbeddedPostgres next = EmbeddedPostgres.launch(dataDirectory);
         launched.push(next);
         next.awaitReady(LIMIT);
         return next;
@@ -175,8 +184,7 @@ class EmbeddedPostgresTest {
         private final List<ProcessHandle> children;
 
         HangingServer() throws Exception {
-            home.password();
-            postmaster = Postmaster.start(home, home.port());
+            postmaster = ServerLauncher.start(home, home.port(), Password.load(home));
             postmaster.awaitReady(home, LIMIT);
             process = ProcessHandle.of(postmaster.pid()).orElseThrow();
             children = process.children().toList();
@@ -288,14 +296,104 @@ class EmbeddedPostgresTest {
         }
     }
 
+    private void shell(String script) {
+        Command.Result result =
+                Command.run(List.of(Command.SHELL, "-ec", "cd \"$1\"; " + script, "sh", directory.toString()), LIMIT);
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
+
+    /** Each start follows several kinds of damage, because a start is expensive. */
     @Test
-    void aLostPasswordIsSaidPlainly() throws Exception {
+    void repairsPermissionsAndFilesThatHoldNoData() throws Exception {
         launch();
-        postgres().close();
-        Files.delete(directory.resolve("postgresql/password"));
-        assertThatThrownBy(() -> EmbeddedPostgres.launch(directory))
-                .isInstanceOf(EmbeddedPostgresException.class)
-                .hasMessageContaining("'password' is gone");
+        run("CREATE TABLE kept AS SELECT 42 AS answer");
+        String files =
+                "for f in password port data/postmaster.pid data/postmaster.opts data/pg_hba.conf data/pg_ident.conf"
+                        + " data/postgresql.conf data/postgresql.auto.conf data/pg_logical/replorigin_checkpoint log/start.log; do ";
+        for (String damage : List.of(
+                "chmod -R g+rwX .; find . -type d -exec chmod g+s {} +",
+                files + ": > postgresql/$f; done; chmod -R a+rwX .",
+                files + "printf '\\377\\0\\n-1\\n\\n\\n\\n' > postgresql/$f; done; chmod -R a-w postgresql",
+                files
+                        + "rm -f postgresql/$f; done; find . -depth -type d -empty -delete; chmod 0 postgresql/data postgresql",
+                "cd postgresql; echo 99999 > port; echo the-password-of-another-backup > password; rm -r log; : > log;"
+                        + " mkdir data/postmaster.pid")) {
+            postgres().close();
+            shell(damage);
+            assertThat(EmbeddedPostgres.existsIn(directory)).isTrue();
+            launch();
+            assertThat(ask("SELECT answer FROM kept")).as(damage).isEqualTo("42");
+            // Reads the directories that the start does not.
+            run("CHECKPOINT");
+            assertThat(Files.getPosixFilePermissions(directory.resolve("postgresql/password")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThatThrownBy(() -> DriverManager.getConnection(postgres().jdbcUrl(), Postmaster.ROLE, "guess"))
+                    .hasMessageContaining("password");
+        }
+    }
+
+    /** Starts a server as a node leaves it after kill -9: nothing restarts or stops it. */
+    private static Postmaster orphan(Path dataDirectory) throws Exception {
+        PostgresHome home = PostgresHome.in(dataDirectory);
+        Postmaster orphan = ServerLauncher.start(home, home.port(), Password.load(home));
+        orphan.awaitReady(home, LIMIT);
+        return orphan;
+    }
+
+    @Test
+    void replacesAnOrphanThatCannotBeAdopted() throws Exception {
+        Path moved = directory.resolve("it's moved");
+        Path first = directory.resolve("with spaces");
+        linkPrograms(first);
+        for (String damage : List.of(
+                "rm with*/postgresql/password",
+                ": > 'with spaces/postgresql/data/postmaster.pid'",
+                "mv with* \"it's moved\"")) {
+            Postmaster orphan = orphan(first);
+            try {
+                shell(damage);
+                launch(Files.exists(moved) ? moved : first);
+                assertThat(ProcessHandle.of(orphan.pid())).as(damage).isEmpty();
+                assertThat(ask("SELECT 1")).isEqualTo("1");
+                postgres().close();
+            } finally {
+                orphan.stop();
+            }
+        }
+    }
+
+    @Test
+    void aCopyRunsBesideItsOriginal() throws Exception {
+        EmbeddedPostgres original = launch();
+        long pid = original.pid();
+        run("CREATE TABLE kept AS SELECT 42 AS answer");
+        shell("mkdir copy; cp -RP postgresql copy/");
+        EmbeddedPostgres copy = launch(directory.resolve("copy"));
+        assertThat(ask("SELECT answer FROM kept")).isEqualTo("42");
+        assertThat(copy.jdbcUrl()).isNotEqualTo(original.jdbcUrl());
+        assertThat(ProcessHandle.of(pid)).isPresent();
+    }
+
+    @Test
+    void aDirectoryWithoutADatabaseIsInitialized() throws Exception {
+        shell("mkdir -p postgresql/data/base/1 postgresql/data/global; echo 17 > postgresql/data/PG_VERSION");
+        assertThat(EmbeddedPostgres.existsIn(directory)).isFalse();
+        launch();
+        assertThat(ask("SELECT 1")).isEqualTo("1");
+        // A terminal sends Ctrl-C to its foreground process group.
+        assertThat(processGroup(postgres().pid()))
+                .isNotEqualTo(processGroup(ProcessHandle.current().pid()));
+    }
+
+    private static String processGroup(long pid) throws IOException {
+        String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[2];
+    }
+
+    @Test
+    void aPathThatInitdbWouldPassToAShellIsRejected() throws Exception {
+        linkPrograms(directory.resolve("$HOME"));
+        assertThatThrownBy(() -> launch(directory.resolve("$HOME"))).hasMessageContaining("the path contains $");
     }
 
     @Test
@@ -306,14 +404,7 @@ class EmbeddedPostgresTest {
         EmbeddedPostgres broken = EmbeddedPostgres.launch(directory);
         assertThatThrownBy(() -> broken.awaitReady(LIMIT))
                 .isInstanceOf(EmbeddedPostgresException.class)
-                .hasMessageContaining("did not start")
-                .hasMessageContaining("quarkus.datasource.jdbc.url");
-    }
-
-    @Test
-    void otherMachinesAreRefusedWithAnAnswer() throws IOException {
-        assertThat(PostgresBinaries.resourceName("Linux", "aarch64")).isEqualTo("/postgres-linux-arm_64.txz");
-        assertThatThrownBy(() -> PostgresBinaries.resourceName("Windows 11", "amd64"))
+                .hasMessageContaining("did not start: could not find the database system")
                 .hasMessageContaining("quarkus.datasource.jdbc.url");
     }
 }

@@ -28,7 +28,7 @@ class PostgresUserTest {
 
     @BeforeEach
     void onlyForRoot() throws IOException {
-        boolean root = FileTree.ownerOf(Path.of("/proc/self")) == 0;
+        boolean root = PostgresUser.isRoot();
         if (!root) {
             assertThat(PostgresUser.choose(home())).isEqualTo(new PostgresUser(List.of(), -1));
         }
@@ -43,7 +43,7 @@ class PostgresUserTest {
     @Test
     void whereNamespacesWorkFilesStayRoots() throws IOException {
         PostgresUser user = PostgresUser.choose(home());
-        assumeTrue(user.ownerId() < 0, "no user namespaces here");
+        assumeTrue(user.ownerId() == 0, "no user namespaces here");
         assertThat(idOf(user)).isEqualTo("65534");
     }
 
@@ -63,6 +63,16 @@ class PostgresUserTest {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         FileTree.changeOwner(Files.createDirectory(home().resolve("data")), 4_321, 4_321);
         assertThat(PostgresUser.choose(home()).ownerId()).isEqualTo(4_321);
+    }
+
+    @Test
+    void rootTakesOverADatabaseThatItsOwnerCannotReach() throws IOException {
+        assumeTrue(PostgresUser.choose(home()).ownerId() == 0, "no user namespaces here");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        Path data = Files.createDirectory(home().resolve("data"));
+        FileTree.changeOwner(data, 4_321, 4_321);
+        PostgresUser.choose(home()).own(data);
+        assertThat(FileTree.ownerOf(data)).isZero();
     }
 
     @Test
