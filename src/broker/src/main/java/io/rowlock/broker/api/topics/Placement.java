@@ -6,7 +6,6 @@ import io.rowlock.broker.cluster.NodeInfo;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -47,22 +46,22 @@ public final class Placement {
     }
 
     /**
-     * Replicas for new partitions on active nodes, as {@link Spread} chooses them. All that one request asks for is spread
-     * together.
+     * Replicas for the partitions of a new topic on active nodes, as {@link Spread} chooses them.
      *
      * @param replicationFactor that was {@linkplain #checkReplicationFactor checked}
      */
     List<List<Integer>> spread(int partitions, int replicationFactor, RandomSource random) {
+        return spread(List.of(), partitions, replicationFactor, random);
+    }
+
+    /** As {@link #spread(int, int, RandomSource)}, for a topic that has partitions with the {@code existing} replicas. */
+    List<List<Integer>> spread(List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
         Spread over = spread;
         if (over == null) {
             over = new Spread(active, random);
             spread = over;
         }
-        List<List<Integer>> replicas = new ArrayList<>(partitions);
-        for (int i = 0; i < partitions; i++) {
-            replicas.add(over.next(replicationFactor));
-        }
-        return replicas;
+        return over.place(existing, partitions, replicationFactor);
     }
 
     /** Why the client's own assignment cannot be; null if it can. */

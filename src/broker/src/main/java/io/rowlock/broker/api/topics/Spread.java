@@ -6,110 +6,121 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the replicas of new partitions, one partition after the other:
+ * Chooses the replicas of a topic's new partitions. The topic's existing partitions count too.
  *
  * <ul>
- *   <li>leaders go to all nodes in turn, so that none leads more than one more than another;
- *   <li>no rack gets a second replica of a partition while another one has a node without any; nodes that name no rack count as
- *       one rack together, as in Kafka;
- *   <li>each further replica goes to the node that has the fewest so far;
- *   <li>who follows whom is spread, too: the first follower becomes leader when the leader dies, and what a node led is then
- *       to be led by all others and not by one neighbour.
+ *   <li>Each leader goes to the node that leads the fewest partitions of the topic.
+ *   <li>No rack gets a second replica of a partition while another rack has a free node and no replica. Nodes without a rack count as
+ *       one rack, as in Kafka.
+ *   <li>Each follower goes to the node with the fewest replicas of the topic. {@link FollowerBalancer} removes the remaining skew.
+ *   <li>The first follower takes over when the leader fails. Each leader's first followers are spread over all other nodes.
  * </ul>
  *
- * What is equal is decided by chance. For one request; not thread-safe.
+ * A tie goes to the node that has received the least in this request, and then to a random node. For one request; not thread-safe.
  */
 final class Spread {
 
-    /** A node, and what it was given so far. */
-    private static final class Site {
-        final int id;
-        final @Nullable String rack;
-        /** Where it stands in the arrays of the others. */
-        final int index;
-        /** How often each other node is its first follower. */
-        final int[] heirs;
-        /** How often each other node holds what it leads. */
-        final int[] followers;
+    private static final Comparator<NodeLoad> LEADER = Comparator.<NodeLoad>comparingInt(node -> node.leaders)
+            .thenComparingInt(node -> node.replicas)
+            .thenComparingInt(node -> node.requestLeaders)
+            .thenComparingInt(node -> node.requestReplicas)
+            .thenComparingInt(node -> node.lot);
 
-        int leads;
-        int holds;
-        /** Drawn anew for each partition. */
-        int lot;
-
-        Site(NodeInfo node, int index, int count) {
-            this.id = node.id();
-            this.rack = node.rack();
-            this.index = index;
-            this.heirs = new int[count];
-            this.followers = new int[count];
-        }
-    }
-
-    private static final Comparator<Site> LEADER = Comparator.<Site>comparingInt(site -> site.leads)
-            .thenComparingInt(site -> site.holds)
-            .thenComparingInt(site -> site.lot);
-
-    private final List<Site> sites = new ArrayList<>();
+    private final List<NodeLoad> nodes = new ArrayList<>();
+    private final Map<Integer, NodeLoad> byId = new HashMap<>();
     private final RandomSource random;
 
-    /** @param nodes those that may have replicas, at least one */
-    Spread(Collection<NodeInfo> nodes, RandomSource random) {
+    /** @param active the nodes that may get replicas, at least 1 */
+    Spread(Collection<NodeInfo> active, RandomSource random) {
         this.random = random;
-        for (NodeInfo node : nodes) {
-            sites.add(new Site(node, sites.size(), nodes.size()));
+        for (NodeInfo info : active) {
+            NodeLoad node = new NodeLoad(info, nodes.size(), active.size());
+            nodes.add(node);
+            byId.put(node.id, node);
         }
     }
 
     /**
-     * The nodes of one more partition, the leader first.
+     * Returns the node ids of each new partition, with the leader first.
      *
-     * @param replicationFactor 1 to the number of nodes
+     * @param existing the same for the topic's existing partitions
+     * @param replicationFactor from 1 to the number of nodes
      */
-    List<Integer> next(int replicationFactor) {
-        sites.forEach(site -> site.lot = random.nextInt(Integer.MAX_VALUE));
-        Site leader = sites.stream().min(LEADER).orElseThrow();
-        leader.leads++;
-        leader.holds++;
-        List<Site> followers = followers(leader, replicationFactor - 1);
-        followers.sort(
-                Comparator.<Site>comparingInt(site -> leader.heirs[site.index]).thenComparingInt(site -> site.lot));
-        if (!followers.isEmpty()) {
-            leader.heirs[followers.get(0).index]++;
+    List<List<Integer>> place(List<List<Integer>> existing, int count, int replicationFactor) {
+        countExisting(existing);
+        // All leaders come first, so that the choice of followers knows how many replicas each node gets as a leader.
+        List<List<NodeLoad>> partitions = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            drawLots();
+            NodeLoad leader = nodes.stream().min(LEADER).orElseThrow();
+            leader.leaders++;
+            leader.requestLeaders++;
+            leader.addReplicas(1);
+            partitions.add(new ArrayList<>(List.of(leader)));
         }
-        List<Integer> replicas = new ArrayList<>(replicationFactor);
-        replicas.add(leader.id);
-        followers.forEach(site -> replicas.add(site.id));
-        return replicas;
+        partitions.forEach(replicas -> addFollowers(replicas, replicationFactor));
+        FollowerBalancer.balance(nodes, partitions);
+        return partitions.stream().map(this::ordered).toList();
     }
 
-    private List<Site> followers(Site leader, int count) {
-        List<Site> chosen = new ArrayList<>(count);
-        Set<Site> taken = new HashSet<>(Set.of(leader));
+    private void countExisting(List<List<Integer>> existing) {
+        for (NodeLoad node : nodes) {
+            node.leaders = 0;
+            node.replicas = 0;
+        }
+        for (List<Integer> ids : existing) {
+            for (int i = 0; i < ids.size(); i++) {
+                NodeLoad node = byId.get(ids.get(i));
+                if (node != null) {
+                    node.replicas++;
+                    node.leaders += i == 0 ? 1 : 0;
+                }
+            }
+        }
+    }
+
+    private void drawLots() {
+        nodes.forEach(node -> node.lot = random.nextInt(Integer.MAX_VALUE));
+    }
+
+    private void addFollowers(List<NodeLoad> replicas, int replicationFactor) {
+        drawLots();
+        NodeLoad leader = replicas.get(0);
         Map<@Nullable String, Integer> inRack = new HashMap<>();
         inRack.put(leader.rack, 1);
-        Comparator<Site> next = Comparator.<Site>comparingInt(site -> inRack.getOrDefault(site.rack, 0))
-                .thenComparingInt(site -> site.holds)
-                .thenComparingInt(site -> leader.followers[site.index])
-                .thenComparingInt(site -> site.lot);
-        while (chosen.size() < count) {
-            Site follower = sites.stream()
-                    .filter(site -> !taken.contains(site))
+        Comparator<NodeLoad> next = Comparator.<NodeLoad>comparingInt(node -> inRack.getOrDefault(node.rack, 0))
+                .thenComparingInt(node -> node.replicas)
+                // A node with fewer leaders gets the next one when the topic grows, and a replica with it.
+                .thenComparingInt(node -> -node.leaders)
+                .thenComparingInt(node -> node.requestReplicas)
+                .thenComparingInt(node -> leader.followers[node.index])
+                .thenComparingInt(node -> node.lot);
+        while (replicas.size() < replicationFactor) {
+            NodeLoad follower = nodes.stream()
+                    .filter(node -> !replicas.contains(node))
                     .min(next)
                     .orElseThrow();
-            taken.add(follower);
-            chosen.add(follower);
+            replicas.add(follower);
             inRack.merge(follower.rack, 1, Integer::sum);
             leader.followers[follower.index]++;
-            follower.holds++;
+            follower.addReplicas(1);
         }
-        return chosen;
+    }
+
+    private List<Integer> ordered(List<NodeLoad> replicas) {
+        NodeLoad leader = replicas.get(0);
+        List<NodeLoad> followers = replicas.subList(1, replicas.size());
+        followers.forEach(node -> node.lot = random.nextInt(Integer.MAX_VALUE));
+        followers.sort(Comparator.<NodeLoad>comparingInt(node -> leader.firstFollowers[node.index])
+                .thenComparingInt(node -> node.lot));
+        if (!followers.isEmpty()) {
+            leader.firstFollowers[followers.get(0).index]++;
+        }
+        return replicas.stream().map(node -> node.id).toList();
     }
 }

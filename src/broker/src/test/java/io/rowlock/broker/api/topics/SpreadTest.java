@@ -56,10 +56,7 @@ class SpreadTest {
     }
 
     private static List<List<Integer>> spread(List<NodeInfo> nodes, int partitions, int factor, long seed) {
-        Spread spread = new Spread(nodes, random(seed));
-        return IntStream.range(0, partitions)
-                .mapToObj(partition -> spread.next(factor))
-                .toList();
+        return new Spread(nodes, random(seed)).place(List.of(), partitions, factor);
     }
 
     private static IntSummaryStatistics counts(List<NodeInfo> nodes, List<Integer> ids) {
@@ -128,12 +125,82 @@ class SpreadTest {
     }
 
     @Test
-    void nodesOfEqualRacksHoldAboutTheSame() {
+    void replicaCountsOfANewTopicDifferByAtMostOneOnEqualRacks() {
+        equalRacks().forEach(each -> assertThat(replicaSkew(each.nodes(), each.placed())).as("%s", each).isLessThanOrEqualTo(1));
+    }
+
+    @Test
+    void growingFrom18To36PartitionsGivesEachOfSixNodes18Replicas() {
+        List<NodeInfo> nodes = nodes(List.of(2, 2, 2));
+        for (int seed = 0; seed < CASES; seed++) {
+            List<List<Integer>> all = new ArrayList<>(spread(nodes, 18, 3, seed));
+            grow(nodes, all, 18, 3, -seed);
+            assertThat(replicaSkew(nodes, all)).as("seed %s", seed).isZero();
+            assertThat(leaderSkew(nodes, all)).as("seed %s", seed).isZero();
+        }
+    }
+
+    @Test
+    void growthByMultiplesOfTheNodeCountStaysExactlyBalanced() {
         equalRacks().forEach(each -> {
-            IntSummaryStatistics holds = counts(
-                    each.nodes(), each.placed().stream().flatMap(List::stream).toList());
-            assertThat(holds.getMax() - holds.getMin()).as("%s", each).isLessThanOrEqualTo(2);
+            Random draw = new Random(each.seed());
+            List<List<Integer>> all = new ArrayList<>();
+            for (int step = 0; step < 4; step++) {
+                grow(each.nodes(), all, each.nodes().size() * (1 + draw.nextInt(3)), each.factor(), draw.nextLong());
+                assertThat(replicaSkew(each.nodes(), all)).as("%s", each).isZero();
+                assertThat(leaderSkew(each.nodes(), all)).as("%s", each).isZero();
+            }
         });
+    }
+
+    /** Existing replicas never move, and the next leader may already have the most replicas. So the skew can reach 2. */
+    @Test
+    void skewDoesNotAccumulateOverRepeatedGrowth() {
+        equalRacks().forEach(each -> {
+            Random draw = new Random(each.seed());
+            List<List<Integer>> all = new ArrayList<>();
+            for (int step = 0; step < 15; step++) {
+                grow(each.nodes(), all, 1 + draw.nextInt(7), each.factor(), draw.nextLong());
+                assertThat(replicaSkew(each.nodes(), all)).as("%s", each).isLessThanOrEqualTo(2);
+                assertThat(leaderSkew(each.nodes(), all)).as("%s", each).isLessThanOrEqualTo(1);
+            }
+        });
+    }
+
+    @Test
+    void growthFillsNewNodesFirstAndIgnoresReplicasOnInactiveNodes() {
+        List<NodeInfo> nodes = nodes(List.of(6));
+        List<List<Integer>> all = new ArrayList<>(spread(nodes.subList(0, 3), 6, 2, 1));
+        all.add(List.of(98, 99));
+        grow(nodes, all, 6, 2, 2);
+        assertThat(replicaSkew(nodes, all)).isZero();
+        assertThat(leaderSkew(nodes, all)).isZero();
+    }
+
+    @Test
+    void theSmallTopicsOfOneRequestAreSpreadTogether() {
+        equalRacks().forEach(each -> {
+            Spread spread = new Spread(each.nodes(), random(each.seed()));
+            List<List<Integer>> all = new ArrayList<>();
+            for (int topic = 0; topic < each.partitions(); topic++) {
+                all.addAll(spread.place(List.of(), 1, each.factor()));
+            }
+            assertThat(leaderSkew(each.nodes(), all)).as("%s", each).isLessThanOrEqualTo(1);
+            assertThat(replicaSkew(each.nodes(), all)).as("%s", each).isLessThanOrEqualTo(2);
+        });
+    }
+
+    private static void grow(List<NodeInfo> nodes, List<List<Integer>> all, int partitions, int factor, long seed) {
+        all.addAll(new Spread(nodes, random(seed)).place(all, partitions, factor));
+    }
+
+    private static int replicaSkew(List<NodeInfo> nodes, List<List<Integer>> partitions) {
+        IntSummaryStatistics counts = counts(nodes, partitions.stream().flatMap(List::stream).toList());
+        return counts.getMax() - counts.getMin();
+    }
+
+    private static int leaderSkew(List<NodeInfo> nodes, List<List<Integer>> partitions) {
+        return replicaSkew(nodes, partitions.stream().map(replicas -> replicas.subList(0, 1)).toList());
     }
 
     @Test
