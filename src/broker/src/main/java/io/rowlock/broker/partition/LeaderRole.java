@@ -163,7 +163,11 @@ final class LeaderRole implements Role {
      * replica has no other.
      */
     private boolean mayConfirmAlone() {
-        return assignment.replicas().size() == 1 || environment.leaseHeld().test(registration);
+        return isOnlyReplica() || environment.leaseHeld().test(registration);
+    }
+
+    boolean isOnlyReplica() {
+        return assignment.replicas().size() == 1;
     }
 
     /** Whether every replica has all that is confirmed. */

@@ -59,15 +59,19 @@ public final class LogStarts {
      *
      * @param log for which the offset was chosen
      * @param offset not above the high watermark
+     * @param followerTimeout ends the wait for followers with REQUEST_TIMED_OUT. It does not end the wait for the leader's own disk
      * @return whoever completes it himself, because his time is up, waits no more; the log begins there all the same
      */
-    public CompletableFuture<StartOutcome> deleteBefore(Partition partition, LogSnapshot log, long offset) {
+    public CompletableFuture<StartOutcome> deleteBefore(Partition partition, LogSnapshot log, long offset, CompletionStage<?> followerTimeout) {
         CompletableFuture<StartOutcome> outcome = new CompletableFuture<>();
         CompletionStage<Void> here =
                 offset <= log.startOffset() ? CompletableFuture.completedFuture(null) : raise(partition, log, offset);
         here.whenComplete((done, failure) -> {
             if (failure == null) {
-                partition.owner().execute(partition, () -> partition.awaitStart(offset, outcome));
+                partition.owner().execute(partition, () -> {
+                    partition.awaitStart(offset, outcome);
+                    followerTimeout.thenRun(() -> outcome.complete(StartOutcome.failed(ErrorCode.REQUEST_TIMED_OUT)));
+                });
                 return;
             }
             LOG.log(

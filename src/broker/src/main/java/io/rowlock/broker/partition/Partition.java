@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Partition {
 
+    /**
+     * How long an append to a partition with 1 replica may wait for its sync after the request's timeout. In Kafka that timeout
+     * limits only the wait for followers, so even a timeout of 0 succeeds.
+     */
+    private static final long SYNC_GRACE_NANOS = 2_000_000_000L;
+
     private static final System.Logger LOG = System.getLogger(Partition.class.getName());
 
     /** A log that a full disk did not let be opened is not tried for so long. */
@@ -393,7 +399,8 @@ public final class Partition {
 
     /** Ends the waiting of appends whose time is up; returns whether any wait on. */
     boolean expire(long nowNanos) {
-        appends.expire(nowNanos);
+        boolean unreplicated = role instanceof LeaderRole leader && leader.isOnlyReplica();
+        appends.expire(unreplicated ? nowNanos - SYNC_GRACE_NANOS : nowNanos);
         return appends.anyMayExpire();
     }
 

@@ -1,5 +1,7 @@
 package io.rowlock.broker.partition;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestContext;
@@ -28,6 +30,7 @@ class DeleteRecordsTest {
     private static final int TIMEOUT_MS = 5000;
 
     private final SimulatedPartitions node = new SimulatedPartitions();
+    private int timeoutMs = TIMEOUT_MS;
 
     @BeforeEach
     void keepWhatIsNotDeleted() {
@@ -51,7 +54,7 @@ class DeleteRecordsTest {
                         new DeleteRecordsPartition().setPartitionIndex(0).setOffset(offset))
                 .toList();
         DeleteRecordsRequest request = new DeleteRecordsRequest()
-                .setTimeoutMs(TIMEOUT_MS)
+                .setTimeoutMs(timeoutMs)
                 .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(partitions)));
         return context.start(new DeleteRecordsHandler(node.partitions(), node.logStarts()), request);
     }
@@ -241,6 +244,36 @@ class DeleteRecordsTest {
         assertThat(first).isEmpty();
         node.owner.runAll();
         assertThat(answerOf(first)).as("what is so by now").isEqualTo(upTo(2));
+        assertThat(answerOf(second)).isEqualTo(upTo(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -1, 1, Integer.MIN_VALUE})
+    void aShortTimeoutLeavesTimeForTheLeadersDisk(int timeout) throws IOException {
+        timeoutMs = timeout;
+        ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+        node.diskPool = tasks::add;
+        start(3);
+        List<DeleteRecordsResponse> answers = ask("a", 2);
+        node.pass(Duration.ofSeconds(1));
+        assertThat(answers).isEmpty();
+        tasks.remove().run();
+        node.owner.runAll();
+        assertThat(answerOf(answers)).isEqualTo(upTo(2));
+    }
+
+    @Test
+    void timeoutZeroDoesNotWaitForFollowersAndSucceedsOnceTheyHaveFollowed() throws IOException {
+        timeoutMs = 0;
+        Partition partition = startWithFollowers(3, 1, 2);
+        List<DeleteRecordsResponse> first = ask("a", 2);
+        node.pass(Duration.ofMillis(1));
+        assertThat(answerOf(first)).isEqualTo(error(ErrorCode.REQUEST_TIMED_OUT));
+        assertThat(startOf(partition)).isEqualTo(2);
+
+        fetched(partition, 2, 2);
+        List<DeleteRecordsResponse> second = ask("a", 2);
+        node.pass(Duration.ofMillis(1));
         assertThat(answerOf(second)).isEqualTo(upTo(2));
     }
 

@@ -340,6 +340,21 @@ class PartitionTest {
     }
 
     @Test
+    void theOnlyReplicaMayFinishItsSyncShortlyAfterTheRequestsTimeout() {
+        Partition partition = leader();
+        sim.syncAll();
+        Append slow = sim.append(partition, ALL);
+        sim.pass(Duration.ofSeconds(31));
+        assertWaits(slow);
+        sim.syncAll();
+        assertAcknowledged(slow, 0);
+
+        Append stalled = sim.append(partition, ALL);
+        sim.pass(Duration.ofSeconds(33));
+        assertRefused(stalled, ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    @Test
     void aRaisedEpochMayComeBetweenABatchAndItsWrite() {
         Partition partition = leader();
         sim.syncAll();

@@ -33,6 +33,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
 
     private static final long HIGH_WATERMARK = -1;
 
+    /** In Kafka the request's timeout limits only the wait for followers, so a timeout of 0 must leave time for the leader's disk. */
+    private static final int DISK_WAIT_MIN_MS = 5_000;
+
     private final Partitions partitions;
     private final LogStarts starts;
 
@@ -43,10 +46,11 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
 
     @Override
     public void handle(RequestContext context, DeleteRecordsRequest request, Consumer<DeleteRecordsResponse> reply) {
+        CompletableFuture<Void> followerTimeout = new CompletableFuture<>();
         Map<String, Map<Integer, CompletableFuture<StartOutcome>>> answers = new LinkedHashMap<>();
         offsets(request).forEach((topic, offsets) -> {
             Map<Integer, CompletableFuture<StartOutcome>> ofTopic = new LinkedHashMap<>();
-            offsets.forEach((partition, offset) -> ofTopic.put(partition, delete(topic, partition, offset)));
+            offsets.forEach((partition, offset) -> ofTopic.put(partition, delete(topic, partition, offset, followerTimeout)));
             answers.put(topic, ofTopic);
         });
         List<CompletableFuture<StartOutcome>> all = answers.values().stream()
@@ -54,11 +58,17 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 .toList();
         CompletionStage<Void> done = CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
         if (!all.stream().allMatch(CompletableFuture::isDone)) {
-            Scheduler.Timer timer = context.scheduler()
+            int timeoutMs = Math.max(0, request.timeoutMs());
+            Scheduler.Timer followers =
+                    context.scheduler().schedule(Duration.ofMillis(timeoutMs), () -> followerTimeout.complete(null));
+            Scheduler.Timer disk = context.scheduler()
                     .schedule(
-                            Duration.ofMillis(Math.max(0, request.timeoutMs())),
+                            Duration.ofMillis(Math.max(DISK_WAIT_MIN_MS, timeoutMs)),
                             () -> all.forEach(each -> each.complete(StartOutcome.failed(ErrorCode.REQUEST_TIMED_OUT))));
-            done.thenRun(timer::cancel);
+            done.thenRun(() -> {
+                followers.cancel();
+                disk.cancel();
+            });
         }
         done.thenRun(() -> reply.accept(response(answers)));
     }
@@ -73,7 +83,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         return offsets;
     }
 
-    private CompletableFuture<StartOutcome> delete(String topic, int index, long offset) {
+    private CompletableFuture<StartOutcome> delete(String topic, int index, long offset, CompletionStage<?> followerTimeout) {
         Located located = partitions.find(topic, index);
         Partition partition = located.partition();
         if (partition == null) {
@@ -85,7 +95,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             return CompletableFuture.completedFuture(StartOutcome.failed(refusal));
         }
         long start = offset == HIGH_WATERMARK ? view.highWatermark() : offset;
-        return starts.deleteBefore(partition, view.leaderLog(), start);
+        return starts.deleteBefore(partition, view.leaderLog(), start, followerTimeout);
     }
 
     private static ErrorCode refusal(String topic, Partition partition, PartitionView view, long offset) {
