@@ -42,6 +42,7 @@ final class FetchTarget implements PartitionListener {
     private long toldHighWatermark = -1;
     private long toldLogStart = -1;
     private boolean rests;
+    private boolean byName;
     /** Confined to the partition's owner: the end of the log when it last told of a change. */
     private long seenEnd = -1;
 
@@ -61,6 +62,11 @@ final class FetchTarget implements PartitionListener {
         lastFetchedEpoch = asked.lastFetchedEpoch();
     }
 
+    /** Marks a target of a request version without topic ids. Its name may be empty, so the name does not show this. */
+    void identifyByName() {
+        byName = true;
+    }
+
     /** Looks the partition up, again where it was deleted meanwhile, and subscribes to it. */
     void resolve(Partitions partitions) {
         Partition known = partition;
@@ -68,7 +74,7 @@ final class FetchTarget implements PartitionListener {
             return;
         }
         forget();
-        Located found = partitions.find(topicId, topicName, index);
+        Located found = byName ? partitions.find(topicName, index) : partitions.find(topicId, topicName, index);
         unresolved = found.error();
         partition = found.partition();
         if (partition != null) {

@@ -103,7 +103,7 @@ final class SessionFetches {
             return;
         }
         FetchInterest interest = session.interest();
-        ask(interest, request);
+        ask(context, interest, request);
         fetch(
                 context,
                 request,
@@ -130,7 +130,7 @@ final class SessionFetches {
         } else {
             session.advanceEpoch();
             FetchInterest interest = session.interest();
-            ask(interest, request);
+            ask(context, interest, request);
             if (interest.size() > INTEREST_MAX || !slots.haveRoomFor(0)) {
                 fetches.endSession(session.id());
                 reply.accept(failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND));
@@ -159,7 +159,7 @@ final class SessionFetches {
             ConnectionFetches fetches,
             Consumer<FetchResponse> reply) {
         FetchInterest interest = new FetchInterest(slots, audience);
-        ask(interest, request);
+        ask(context, interest, request);
         fetch(context, request, limits, fetches, interest, plan -> {
             FetchResponse response = FetchAnswers.everything(FetchAnswers.NO_SESSION, limits, interest, plan);
             interest.forgetAll();
@@ -174,11 +174,14 @@ final class SessionFetches {
     }
 
     /** What is both asked for and to be forgotten is forgotten, as in Kafka. */
-    private static void ask(FetchInterest interest, FetchRequest request) {
+    private static void ask(RequestContext context, FetchInterest interest, FetchRequest request) {
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
-                interest.want(topic.topicId(), topic.topic(), partition.partition())
-                        .ask(partition);
+                FetchTarget target = interest.want(topic.topicId(), topic.topic(), partition.partition());
+                target.ask(partition);
+                if (context.apiVersion() < TOPIC_ID_VERSION) {
+                    target.identifyByName();
+                }
             }
         }
         for (ForgottenTopic topic : request.forgottenTopicsData()) {

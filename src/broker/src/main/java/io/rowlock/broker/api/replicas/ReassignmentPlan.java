@@ -30,19 +30,21 @@ final class ReassignmentPlan {
      * One partition of the answer.
      *
      * @param refusal what is known without the store; null where {@code id} says what to ask it
+     * @param predicted the outcome according to this node's metadata. It is reported if another entry replaces this one
      */
     private record Entry(
             ReassignablePartition asked,
             @Nullable PartitionId id,
             int replicasBefore,
-            @Nullable Refusal refusal) {}
+            @Nullable Refusal refusal,
+            @Nullable ReassignmentOutcome predicted) {}
 
     private record Topic(String name, List<Entry> entries) {}
 
     private final boolean factorMayChange;
     private final List<Topic> topics = new ArrayList<>();
-    /** Of a partition that is named twice the last wish counts, as in Kafka. */
-    private final Map<PartitionId, Reassignment> wanted = new LinkedHashMap<>();
+    /** As in Kafka, each entry for a partition is checked against the state before the request, and the last valid one applies. */
+    private final Map<PartitionId, Entry> applied = new LinkedHashMap<>();
 
     private final Reasons reasons = new Reasons();
 
@@ -68,20 +70,32 @@ final class ReassignmentPlan {
         List<Integer> replicas = asked.replicas();
         String problem = replicas == null ? null : Placement.problem(now, replicas);
         if (problem != null) {
-            return new Entry(asked, null, 0, new Refusal(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem));
+            return new Entry(asked, null, 0, new Refusal(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem), null);
         }
         PartitionId id = new PartitionId(topic.id(), index);
         PartitionInfo partition = topic.partitions().get(index);
-        wanted.put(id, new Reassignment(replicas, factorMayChange));
-        return new Entry(asked, id, partition.targetReplicas().size(), null);
+        Entry entry = new Entry(asked, id, partition.targetReplicas().size(), null, predict(replicas, partition));
+        applied.merge(id, entry, (earlier, later) -> later.predicted() == ReassignmentOutcome.ACCEPTED ? later : earlier);
+        return entry;
+    }
+
+    private ReassignmentOutcome predict(@Nullable List<Integer> replicas, PartitionInfo partition) {
+        if (replicas == null) {
+            return partition.isMoving() ? ReassignmentOutcome.ACCEPTED : ReassignmentOutcome.NONE_UNDER_WAY;
+        }
+        return factorMayChange || replicas.size() == partition.targetReplicas().size()
+                ? ReassignmentOutcome.ACCEPTED
+                : ReassignmentOutcome.FACTOR_CHANGES;
     }
 
     private static Entry unknown(ReassignablePartition asked, String message) {
-        return new Entry(asked, null, 0, new Refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message));
+        return new Entry(asked, null, 0, new Refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message), null);
     }
 
     /** What to ask the store for. */
     Map<PartitionId, Reassignment> wanted() {
+        Map<PartitionId, Reassignment> wanted = new LinkedHashMap<>();
+        applied.forEach((id, entry) -> wanted.put(id, new Reassignment(entry.asked().replicas(), factorMayChange)));
         return wanted;
     }
 
@@ -89,7 +103,10 @@ final class ReassignmentPlan {
     List<ReassignableTopicResponse> answer(Map<PartitionId, ReassignmentOutcome> outcomes) {
         return answers(entry -> {
             Refusal known = entry.refusal();
-            return known != null ? known : refusal(entry, outcomes.get(entry.id()));
+            if (known != null) {
+                return known;
+            }
+            return refusal(entry, entry.equals(applied.get(entry.id())) ? outcomes.get(entry.id()) : entry.predicted());
         });
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.replicas;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestCluster;
@@ -74,6 +75,21 @@ class ReassignmentHandlersTest {
     @Test
     void hasNothingToCancel() {
         assertAnswered(1, request("orders", 0, null), ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, null);
+    }
+
+    @Test
+    void eachEntryForAPartitionGetsItsOwnResultAndTheLastValidOneApplies() {
+        List<ReassignablePartition> entries = Stream.of(List.of(1), List.of(2), null, List.of(1, 2))
+                .map(replicas -> new ReassignablePartition().setReplicas(replicas))
+                .toList();
+        AlterPartitionReassignmentsRequest request = new AlterPartitionReassignmentsRequest()
+                .setAllowReplicationFactorChange(false)
+                .setTopics(List.of(new ReassignableTopic().setName("orders").setPartitions(entries)));
+
+        assertThat(cluster.connection(1).answer(handler, request).responses().get(0).partitions())
+                .extracting(partition -> ErrorCode.forCode(partition.errorCode()))
+                .containsExactly(ErrorCode.NONE, ErrorCode.NONE, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, ErrorCode.INVALID_REPLICATION_FACTOR);
+        assertThat(cluster.topic("orders").partitions().get(0).targetReplicas()).containsExactly(2);
     }
 
     @Test
