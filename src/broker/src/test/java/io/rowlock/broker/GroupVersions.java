@@ -97,14 +97,13 @@ final class GroupVersions {
         assertRefused(version, unknown, ErrorCode.UNKNOWN_MEMBER_ID, "nobody");
         assertRefused(version, join(version, joining("no-" + group, "nobody")), ErrorCode.UNKNOWN_MEMBER_ID, "nobody");
         assertRefused(version, join(version, joining("", "")), ErrorCode.INVALID_GROUP_ID, "");
-        assertRefused(version, join(version, joining("a\0b", "")), ErrorCode.INVALID_GROUP_ID, "");
         assertRefused(version, join(version, joining("g".repeat(30_000), "")), ErrorCode.INVALID_GROUP_ID, "");
         JoinGroupRequest hasty = joining(group, "x").setSessionTimeoutMs(5_999);
         assertRefused(version, join(version, hasty), ErrorCode.INVALID_SESSION_TIMEOUT, "x");
         JoinGroupRequest strange = joining(group, "").setProtocolType("connect");
         assertRefused(version, join(version, strange), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, "");
-        JoinGroupRequest unkeepable = joining(group, "").setProtocolType("consumer\0");
-        assertRefused(version, join(version, unkeepable), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, "");
+        JoinGroupRequest similar = joining(group, "").setProtocolType("consumer\0");
+        assertRefused(version, join(version, similar), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, "");
         if (version >= 5) {
             joinsAsStatic(version, group + "-static");
         }
@@ -126,10 +125,12 @@ final class GroupVersions {
         }
         JoinGroupRequest fenced = joining(group, before.id()).setGroupInstanceId("instance");
         assertRefused(version, join(version, fenced), ErrorCode.FENCED_INSTANCE_ID, before.id());
-        for (String unkeepable : List.of("a\0b", "i".repeat(1_001))) {
-            JoinGroupRequest request = joining(group, "").setGroupInstanceId(unkeepable);
-            assertRefused(version, join(version, request), ErrorCode.INVALID_REQUEST, "");
-        }
+        JoinGroupRequest tooLong = joining(group, "").setGroupInstanceId("i".repeat(1_001));
+        assertRefused(version, join(version, tooLong), ErrorCode.INVALID_REQUEST, "");
+
+        JoinGroupResponse withNul = join(version, joining(group + "\0", "").setGroupInstanceId("a\0b").setProtocolType("type\0"));
+        assertThat(withNul.errorCode()).isZero();
+        assertThat(withNul.memberId()).startsWith("a\0b-");
     }
 
     private static void assertRefused(int version, JoinGroupResponse response, ErrorCode error, String memberId) {

@@ -140,8 +140,11 @@ final class OffsetVersions {
         assertThat(offset(version, "commits", 0).metadata()).isEmpty();
         assertThat(commit(version, "commits", -1, 0, "x".repeat(4096))).isEqualTo(ErrorCode.NONE);
         assertThat(commit(version, "commits", -1, 0, "x".repeat(4097))).isEqualTo(ErrorCode.OFFSET_METADATA_TOO_LARGE);
-        assertThat(commit(version, "commits", -1, 0, "a\0b")).isEqualTo(ErrorCode.INVALID_REQUEST);
-        assertThat(commit(version, "a\0b", -1, 0, "")).isEqualTo(ErrorCode.INVALID_GROUP_ID);
+        assertThat(commit(version, "commits", -1, 0, "a\0b")).isEqualTo(ErrorCode.NONE);
+        assertThat(offset(version, "commits", 0).metadata()).isEqualTo("a\0b");
+        assertThat(commit(version, "commits\0", -1, 0, "other")).isEqualTo(ErrorCode.NONE);
+        assertThat(offset(version, "commits\0", 0).metadata()).isEqualTo("other");
+        assertThat(commit(version, "g".repeat(2_001), -1, 0, "")).isEqualTo(ErrorCode.INVALID_GROUP_ID);
         assertThat(commit(version, "commits", -1, 2, "")).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(commit(version, "commits", -1, -1, "")).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(commit(version, "commits", -1, UNKNOWN, UNKNOWN_ID, 0, ""))

@@ -259,9 +259,9 @@ class GroupAdminTest {
     @Test
     void namesAndMetadataMayBeAnyText() {
         for (String odd : List.of(
-                "it's; DROP TABLE x --", "with space / and % _ \\", "\u00e9\u4e16\ud83d\ude80", "x".repeat(1_900))) {
+                "it's; DROP TABLE x --", "with space / and % _ \\", "\u00e9\u4e16\ud83d\ude80", "x".repeat(1_900), "nul \0")) {
             String group = odd + Clients.uniqueName("-odd");
-            OffsetAndMetadata committed = new OffsetAndMetadata(5, "' \\ \" \ud83d\ude80 \t\n");
+            OffsetAndMetadata committed = new OffsetAndMetadata(5, "' \\ \" \ud83d\ude80 \t\n \0");
             alter(group, Map.of(first, committed));
             assertThat(Clients.get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()))
                     .containsOnly(Map.entry(first, committed));
@@ -273,18 +273,14 @@ class GroupAdminTest {
     }
 
     @Test
-    void whatTheDatabaseCannotKeepIsRefused() {
+    void aGroupIdOfMoreThan2000BytesIsRejected() {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        alter("x".repeat(2_000), Map.of(first, new OffsetAndMetadata(1)));
-        for (String group : List.of("x".repeat(2_001), "nul \u0000")) {
-            assertThat(Clients.failure(admin.alterConsumerGroupOffsets(group, Map.of(first, new OffsetAndMetadata(1)))
-                            .all()))
+        Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(first, new OffsetAndMetadata(1));
+        alter("x".repeat(2_000), offsets);
+        for (String group : List.of("x".repeat(2_001), "\0".repeat(1_000))) {
+            assertThat(Clients.failure(admin.alterConsumerGroupOffsets(group, offsets).all()))
                     .isInstanceOf(InvalidGroupIdException.class);
         }
-        OffsetAndMetadata nul = new OffsetAndMetadata(1, "nul \u0000");
-        assertThat(Clients.failure(admin.alterConsumerGroupOffsets(idle, Map.of(first, nul))
-                        .all()))
-                .isInstanceOf(InvalidRequestException.class);
     }
 
     @Test

@@ -421,16 +421,50 @@ public abstract class GroupStoreContract {
         assertThat(allGroups()).isEmpty();
     }
 
+    private static List<String> oddTexts() {
+        return List.of("a\0b", "\0", "a\\0b", "\\\0", StoredText.encode("a\0b"), StoredText.encodeGroupId("a\0b"));
+    }
+
     @Test
-    void aTextWithNulIsADefect() {
+    void everyStringOfAGroupMayContainNul() {
+        Map<Integer, Long> held = held();
+        List<GroupSnapshot> written = new ArrayList<>();
+        for (String odd : oddTexts()) {
+            Bytes none = Bytes.of(new byte[0]);
+            MemberSnapshot member =
+                    new MemberSnapshot(odd, odd, odd, odd, 1, 2, List.of(new JoinProtocol(odd, none)), none);
+            written.add(new GroupSnapshot(odd, GroupPhase.STABLE, odd, 1, odd, odd, Set.of(odd), List.of(member)));
+        }
+        Wait.result(groups().writeGroups(held, written));
+        assertThat(allGroups()).containsExactlyInAnyOrderElementsOf(written);
+
+        Wait.result(groups().deleteGroups(held, Set.of(written.remove(0).groupId())));
+        assertThat(allGroups()).containsExactlyInAnyOrderElementsOf(written);
+    }
+
+    @Test
+    void groupIdAndMetadataOfAnOffsetMayContainNul() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        assertDefect(groups().writeGroups(held, List.of(GroupSnapshot.empty("g\0"))));
-        assertDefect(groups().writeGroups(held, List.of(stable("g", Set.of("t\0"), member("m", null)))));
-        assertDefect(groups().writeGroups(held, List.of(stable("g", null, member("m", "i\0")))));
-        OffsetCommit odd = new OffsetCommit(new OffsetKey("g", topic, 0), 1, -1, "a\0b", null);
-        assertDefect(groups().commitOffsets(held, List.of(commit("h", topic, 0, 1), odd)));
-        assertThat(allGroups()).isEmpty();
+        List<OffsetCommit> commits = oddTexts().stream()
+                .map(odd -> new OffsetCommit(new OffsetKey(odd, topic, 0), 1, -1, odd, null))
+                .toList();
+        Wait.result(groups().commitOffsets(held, commits));
+        for (String odd : oddTexts()) {
+            assertThat(offsetsOf(odd)).containsExactly(new CommittedOffset(topic, 0, 1, -1, odd));
+
+            // A single commit under a single slot has its own statement.
+            int slot = GroupSlots.of(odd);
+            OffsetKey key = new OffsetKey(odd, topic, 0);
+            Wait.result(groups().commitOffsets(
+                    Map.of(slot, Objects.requireNonNull(held.get(slot))), List.of(new OffsetCommit(key, 2, -1, odd + "\0", null))));
+            assertThat(Wait.result(groups().fetchOffsets(List.of(new OffsetQuery(odd, Set.of(topic))))))
+                    .containsExactly(List.of(new CommittedOffset(topic, 0, 2, -1, odd + "\0")));
+
+            Wait.result(groups().deleteOffsets(held, List.of(key)));
+            assertThat(offsetsOf(odd)).isEmpty();
+        }
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactlyInAnyOrderElementsOf(oddTexts());
     }
 
     @Test

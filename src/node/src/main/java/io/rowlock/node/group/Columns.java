@@ -1,5 +1,6 @@
 package io.rowlock.node.group;
 
+import io.rowlock.broker.group.StoredText;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -12,8 +13,15 @@ final class Columns {
 
     private Columns() {}
 
+    /** Returns the {@linkplain StoredText stored forms}. Group ids need {@link #groupIds}. */
     static <T> String[] texts(Collection<T> rows, Function<T, @Nullable String> property) {
-        return rows.stream().map(property).toArray(String[]::new);
+        return rows.stream()
+                .map(row -> StoredText.encodeNullable(property.apply(row)))
+                .toArray(String[]::new);
+    }
+
+    static <T> String[] groupIds(Collection<T> rows, Function<T, String> property) {
+        return rows.stream().map(property).map(StoredText::encodeGroupId).toArray(String[]::new);
     }
 
     static <T> int[] ints(Collection<T> rows, ToIntFunction<T> property) {

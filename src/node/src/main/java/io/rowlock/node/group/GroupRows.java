@@ -1,5 +1,6 @@
 package io.rowlock.node.group;
 
+import io.rowlock.broker.group.StoredText;
 import io.rowlock.broker.group.Bytes;
 import io.rowlock.broker.group.GroupPhase;
 import io.rowlock.broker.group.GroupSlots;
@@ -97,32 +98,36 @@ final class GroupRows {
         }
         Array topics = row.getArray(7);
         return new GroupSnapshot(
-                row.getString(1),
+                StoredText.decodeGroupId(row.getString(1)),
                 phase,
-                row.getString(3),
+                StoredText.decodeNullable(row.getString(3)),
                 row.getInt(4),
-                row.getString(5),
-                row.getString(6),
-                topics == null ? null : Set.copyOf(Arrays.asList((String[]) topics.getArray())),
+                StoredText.decodeNullable(row.getString(5)),
+                StoredText.decodeNullable(row.getString(6)),
+                topics == null ? null : Set.copyOf(texts(topics)),
                 new ArrayList<>());
     }
 
     private static MemberSnapshot member(ResultSet row) throws SQLException {
-        String[] names = (String[]) row.getArray(14).getArray();
+        List<String> names = texts(row.getArray(14));
         byte[][] metadata = (byte[][]) row.getArray(15).getArray();
-        List<JoinProtocol> protocols = new ArrayList<>(names.length);
-        for (int i = 0; i < names.length; i++) {
-            protocols.add(new JoinProtocol(names[i], Bytes.of(metadata[i])));
+        List<JoinProtocol> protocols = new ArrayList<>(names.size());
+        for (int i = 0; i < names.size(); i++) {
+            protocols.add(new JoinProtocol(names.get(i), Bytes.of(metadata[i])));
         }
         return new MemberSnapshot(
-                row.getString(8),
-                row.getString(9),
-                row.getString(10),
-                row.getString(11),
+                StoredText.decode(row.getString(8)),
+                StoredText.decodeNullable(row.getString(9)),
+                StoredText.decode(row.getString(10)),
+                StoredText.decode(row.getString(11)),
                 row.getInt(12),
                 row.getInt(13),
                 protocols,
                 Bytes.of(row.getBytes(16)));
+    }
+
+    private static List<String> texts(Array stored) throws SQLException {
+        return Arrays.stream((String[]) stored.getArray()).map(StoredText::decode).toList();
     }
 
     static Set<Integer> delete(Connection connection, Map<Integer, Long> held, Collection<String> groupIds)
@@ -130,7 +135,7 @@ final class GroupRows {
         try (PreparedStatement delete = connection.prepareStatement(DELETE)) {
             SlotRows.bind(delete, held);
             delete.setObject(3, Columns.shorts(groupIds, GroupSlots::of));
-            delete.setObject(4, Columns.texts(groupIds, id -> id));
+            delete.setObject(4, Columns.groupIds(groupIds, id -> id));
             return SlotRows.lost(delete, held);
         }
     }
@@ -151,7 +156,7 @@ final class GroupRows {
             List<String> ids = new ArrayList<>();
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
-                    ids.add(rows.getString(1));
+                    ids.add(StoredText.decodeGroupId(rows.getString(1)));
                 }
             }
             return ids;

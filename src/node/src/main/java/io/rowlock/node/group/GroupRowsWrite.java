@@ -145,7 +145,7 @@ final class GroupRowsWrite {
     private void bindGroups(Connection connection, PreparedStatement write) throws SQLException {
         write.setObject(3, Columns.ints(numbers, number -> number));
         write.setObject(4, Columns.shorts(groups, group -> GroupSlots.of(group.groupId())));
-        write.setObject(5, Columns.texts(groups, GroupSnapshot::groupId));
+        write.setObject(5, Columns.groupIds(groups, GroupSnapshot::groupId));
         write.setObject(6, Columns.texts(groups, group -> group.phase().displayName()));
         write.setObject(7, Columns.texts(groups, GroupSnapshot::protocolType));
         write.setObject(8, Columns.ints(groups, GroupSnapshot::generation));

@@ -1,5 +1,6 @@
 package io.rowlock.node.group;
 
+import io.rowlock.broker.group.StoredText;
 import io.rowlock.broker.group.KeptCommits;
 import io.rowlock.broker.group.OffsetCommit;
 import io.rowlock.broker.group.OffsetKey;
@@ -124,12 +125,12 @@ final class OffsetCommitRows {
         try (PreparedStatement commit = connection.prepareStatement(ONE)) {
             commit.setInt(1, slot.getKey());
             commit.setLong(2, slot.getValue());
-            commit.setString(3, key.groupId());
+            commit.setString(3, StoredText.encodeGroupId(key.groupId()));
             commit.setObject(4, key.topicId());
             commit.setInt(5, key.partition());
             commit.setLong(6, offset.offset());
             commit.setInt(7, offset.leaderEpoch());
-            commit.setString(8, offset.metadata());
+            commit.setString(8, StoredText.encode(offset.metadata()));
             commit.setBoolean(9, offset.retention() != null);
             commit.setLong(10, retentionMs(offset.retention()));
             return commit.executeUpdate() == 1 ? Set.of() : Set.of(slot.getKey());

@@ -1,5 +1,6 @@
 package io.rowlock.node.group;
 
+import io.rowlock.broker.group.StoredText;
 import io.rowlock.broker.group.CommittedOffset;
 import io.rowlock.broker.group.GroupSlots;
 import io.rowlock.broker.group.OffsetKey;
@@ -95,7 +96,7 @@ final class OffsetRows {
     /** Parameters 3 to 6. */
     static void bindKeys(PreparedStatement write, List<OffsetKey> keys) throws SQLException {
         write.setObject(3, Columns.shorts(keys, key -> GroupSlots.of(key.groupId())));
-        write.setObject(4, Columns.texts(keys, OffsetKey::groupId));
+        write.setObject(4, Columns.groupIds(keys, OffsetKey::groupId));
         write.setArray(
                 5,
                 uuids(
@@ -124,10 +125,10 @@ final class OffsetRows {
         try (PreparedStatement fetch = connection.prepareStatement(FETCH)) {
             fetch.setObject(1, Columns.ints(whole, number -> number));
             fetch.setObject(
-                    2, Columns.texts(whole, number -> queries.get(number).groupId()));
+                    2, Columns.groupIds(whole, number -> queries.get(number).groupId()));
             fetch.setObject(3, Columns.ints(pairs, number -> number));
             fetch.setObject(
-                    4, Columns.texts(pairs, number -> queries.get(number).groupId()));
+                    4, Columns.groupIds(pairs, number -> queries.get(number).groupId()));
             fetch.setArray(5, uuids(connection, topics));
             try (ResultSet rows = fetch.executeQuery()) {
                 while (rows.next()) {
@@ -140,7 +141,7 @@ final class OffsetRows {
 
     private static CommittedOffset offset(ResultSet row) throws SQLException {
         return new CommittedOffset(
-                row.getObject(2, UUID.class), row.getInt(3), row.getLong(4), row.getInt(5), row.getString(6));
+                row.getObject(2, UUID.class), row.getInt(3), row.getLong(4), row.getInt(5), StoredText.decode(row.getString(6)));
     }
 
     static void expire(Connection connection, int slot, long epoch, Duration retention) throws SQLException {

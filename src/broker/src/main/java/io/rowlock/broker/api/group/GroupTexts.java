@@ -30,8 +30,7 @@ final class GroupTexts {
         if (error != ErrorCode.NONE || instanceId == null) {
             return error;
         }
-        boolean usable = WriteRules.isText(instanceId)
-                && instanceId.getBytes(StandardCharsets.UTF_8).length <= INSTANCE_ID_BYTES_MAX;
+        boolean usable = instanceId.getBytes(StandardCharsets.UTF_8).length <= INSTANCE_ID_BYTES_MAX;
         return usable ? ErrorCode.NONE : ErrorCode.INVALID_REQUEST;
     }
 
@@ -45,7 +44,7 @@ final class GroupTexts {
         if (end < given.length() && Character.isHighSurrogate(given.charAt(end - 1))) {
             end--;
         }
-        return given.substring(0, end).replace("\0", "");
+        return given.substring(0, end);
     }
 
     /** Why a client joins or leaves (KIP-800), as one line of a log; null if it does not say. */

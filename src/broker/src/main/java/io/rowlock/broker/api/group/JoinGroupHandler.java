@@ -7,7 +7,6 @@ import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.JoinAnswer;
 import io.rowlock.broker.group.JoinCommand;
 import io.rowlock.broker.group.JoinProtocol;
-import io.rowlock.broker.group.WriteRules;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.JoinGroupRequest;
 import io.rowlock.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -36,7 +35,7 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
     public void handle(RequestContext context, JoinGroupRequest request, Consumer<JoinGroupResponse> reply) {
         Consumer<JoinAnswer> answer = decided -> reply.accept(response(decided, context.apiVersion()));
         Consumer<ErrorCode> refused = error -> answer.accept(JoinAnswer.refused(error, request.memberId()));
-        ErrorCode error = check(request);
+        ErrorCode error = GroupTexts.check(request.groupId(), request.groupInstanceId());
         if (error != ErrorCode.NONE) {
             refused.accept(error);
             return;
@@ -49,16 +48,6 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
                 (group, now) -> group.join(command, now, answer),
                 refusal -> refused.accept(
                         refusal == ErrorCode.GROUP_ID_NOT_FOUND ? ErrorCode.UNKNOWN_MEMBER_ID : refusal));
-    }
-
-    private static ErrorCode check(JoinGroupRequest request) {
-        ErrorCode error = GroupTexts.check(request.groupId(), request.groupInstanceId());
-        if (error != ErrorCode.NONE) {
-            return error;
-        }
-        boolean named = WriteRules.isText(request.protocolType())
-                && request.protocols().stream().allMatch(protocol -> WriteRules.isText(protocol.name()));
-        return named ? ErrorCode.NONE : ErrorCode.INCONSISTENT_GROUP_PROTOCOL;
     }
 
     private static JoinCommand command(RequestContext context, JoinGroupRequest request) {

@@ -129,10 +129,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                     || asked.partitionIndex() >= topic.partitions().size()) {
                 return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
             }
-            if (metadata.length() > metadataMax) {
-                return ErrorCode.OFFSET_METADATA_TOO_LARGE;
-            }
-            return WriteRules.isText(metadata) ? ErrorCode.NONE : ErrorCode.INVALID_REQUEST;
+            return metadata.length() > metadataMax ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE;
         }
 
         void answer(CommitAnswer answer) {
