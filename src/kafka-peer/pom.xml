@@ -14,7 +14,7 @@
 
   <properties>
     <kafka.peer.version>4.4.0</kafka.peer.version>
-    <!-- Connect's file connectors, as a plug-in with the client library that it was built for. The registry has no 4.4.0 of them. -->
+    <!-- Connect's file connectors and MirrorMaker 2, each a plug-in with the client library that it was built for. The registry has no 4.4.0 of them. -->
     <connect-file.version>4.3.1</connect-file.version>
   </properties>
 
@@ -78,6 +78,33 @@
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>connect-file</artifactId>
+                  <version>${connect-file.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${connect-file.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>gather-mirror-maker</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/mirror-plugins/mirror</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>connect-mirror</artifactId>
+                  <version>${connect-file.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>connect-mirror-client</artifactId>
                   <version>${connect-file.version}</version>
                 </artifactItem>
                 <artifactItem>

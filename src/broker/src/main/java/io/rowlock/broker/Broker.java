@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.api.configs.NodeDescription;
 import io.netty.util.internal.PlatformDependent;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
@@ -120,6 +121,7 @@ public final class Broker {
     private final ConnectionResources peerConnections;
     private final long fetchNotesBytesMax;
     private final BrokerFigures figures;
+    private final NodeDescription description;
     private volatile @Nullable ClusterDuties duties;
     private volatile @Nullable Replication replication;
 
@@ -173,6 +175,7 @@ public final class Broker {
         BrokerSettings settings = config.settings();
         this.liveSettings = new LiveSettings(settings, config.nodeId(), this::settingsChanged);
         this.upkeep = new PartitionUpkeep(config, ports, stores, standing, threads, directory, liveSettings);
+        this.description = new NodeDescription(config.nodeId(), upkeep.contents().path());
         this.groups = new GroupCoordinator(
                 config.nodeId(),
                 CoordinatorSettings.of(settings),
@@ -340,6 +343,7 @@ public final class Broker {
 
     /** A listener for clients, not started yet. */
     public KafkaListener listener(Vertx vertx, String name, String host, int port) {
+        description.addClientListener(name, host, port);
         TcpServer.Settings settings = new TcpServer.Settings(
                 host, port, config.eventLoops(), () -> liveSettings.get().maxConnections(), BACKLOG);
         return figures.counted(
@@ -349,6 +353,7 @@ public final class Broker {
 
     /** The listener for the other nodes, not started yet. What bounds clients' connections does not count here. */
     public KafkaListener peerListener(Vertx vertx, String name, String host, int port) {
+        description.addPeerListener(name, host, port);
         TcpServer.Settings settings =
                 new TcpServer.Settings(host, port, config.eventLoops(), PEER_CONNECTIONS_MAX, BACKLOG);
         return figures.counted(
@@ -389,7 +394,7 @@ public final class Broker {
                         this::served,
                         fetchSessions,
                         replicaSessions)
-                .table(metadata.image().clusterId());
+                .table(metadata.image().clusterId(), description);
     }
 
     /** Closes the partitions once the listeners are stopped; completes when the next start has nothing to recover. */

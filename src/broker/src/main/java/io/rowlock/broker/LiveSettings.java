@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import java.util.List;
 import io.rowlock.broker.cluster.MetadataDelta;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.config.BrokerOverrides;
@@ -30,6 +31,7 @@ final class LiveSettings implements Supplier<BrokerSettings> {
         this.self = self;
         this.listener = listener;
         this.current = atStart;
+        atStart.ineffective().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
     }
 
     @Override
@@ -56,6 +58,10 @@ final class LiveSettings implements Supplier<BrokerSettings> {
                 "Broker settings set at run time: {0} for all nodes, {1} for this node",
                 overrides.allNodes(),
                 overrides.ofNode(self));
+        List<String> known = before.ineffective();
+        now.ineffective().stream()
+                .filter(warning -> !known.contains(warning))
+                .forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         listener.onChange(before, now);
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.InitProducerIdHandler;
@@ -119,11 +120,11 @@ final class ServedApis {
     }
 
     /** To be called once. */
-    ApiTable table(String clusterId) {
+    ApiTable table(String clusterId, NodeDescription node) {
         serveRecords();
         serveCluster();
         serveTopics();
-        serveConfigs();
+        serveConfigs(node);
         serveGroups();
         serveReplicas();
         serveFollowers();
@@ -194,12 +195,12 @@ final class ServedApis {
         return served.await(version, List.of());
     }
 
-    private void serveConfigs() {
+    private void serveConfigs(NodeDescription node) {
         ConfigAlterer alterer = new ConfigAlterer(
                 stores.metadata(), image, this::applied, config.settings(), config.nodeId(), ports.logLevels());
         forClients(
                 ApiKey.DESCRIBE_CONFIGS,
-                new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), config.nodeId()));
+                new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
         forClients(ApiKey.ALTER_CONFIGS, new AlterConfigsHandler(alterer));
         forClients(ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(alterer));
         forClients(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(image));

@@ -1,5 +1,11 @@
 package io.rowlock.embedded;
 
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.Admin;
+import java.util.Objects;
+import java.util.List;
+import java.nio.file.Path;
 import static io.rowlock.embedded.StockClients.consume;
 import static io.rowlock.embedded.StockClients.produce;
 import static io.rowlock.embedded.StockClients.topics;
@@ -30,6 +36,20 @@ class EmbeddedBrokerTest {
             assertThat(topics(other)).containsExactly("b");
             assertThat(consume(one, "group", "a", 1)).containsExactly("of one");
             assertThat(consume(other, "group", "b", 1)).containsExactly("of the other");
+        }
+    }
+
+    @Test
+    void describesItselfLikeAKafkaBroker() throws Exception {
+        ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        try (EmbeddedBroker broker = EmbeddedBroker.start();
+                Admin admin = StockClients.admin(broker)) {
+            Config config = Objects.requireNonNull(admin.describeConfigs(List.of(node)).all().get().get(node));
+            assertThat(config.get("node.id").value()).isEqualTo("1");
+            assertThat(config.get("broker.rack").value()).isNull();
+            assertThat(config.get("listeners").value()).endsWith(":" + broker.port());
+            assertThat(config.get("advertised.listeners").value()).endsWith("://" + broker.bootstrapServers());
+            assertThat(Path.of(config.get("log.dirs").value())).isDirectory();
         }
     }
 }

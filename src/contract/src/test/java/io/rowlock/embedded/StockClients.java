@@ -110,7 +110,7 @@ public final class StockClients {
         }
     }
 
-    private static Admin admin(EmbeddedBroker broker) {
+    static Admin admin(EmbeddedBroker broker) {
         return Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }
 }

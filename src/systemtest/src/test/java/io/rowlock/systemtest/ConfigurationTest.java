@@ -1,5 +1,12 @@
 package io.rowlock.systemtest;
 
+import io.rowlock.broker.config.Setting;
+import io.rowlock.broker.config.NodeConfigs;
+import io.rowlock.broker.config.BrokerConfigs;
+import java.util.stream.Stream;
+import java.util.Objects;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static java.util.stream.Collectors.toSet;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -26,22 +33,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code docs/configuration.md} lists every setting, with the words of the node itself. After a change that it should follow:
  * {@code -Dtest=ConfigurationTest -Drowlock.docs.write=true}.
  */
-@ExtendWith(SharedBroker.class)
 class ConfigurationTest {
     private static final String MEANS_NOTHING = " means nothing here: ";
     private static final Pattern OURS = Pattern.compile("rowlock\\.[a-z.<>-]*[a-z]");
 
     @Test
-    void thePageSaysWhatTheNodeSays(ServerProcess server) {
-        assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
+    void thePageSaysWhatTheNodeSays() {
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("node-settings", nodeSettings());
-        try (Admin admin = Clients.admin(server)) {
-            parts.put(
-                    "broker-settings",
-                    brokerSettings(CompatibilityTest.settings(admin, ConfigResource.Type.BROKER, "1")));
-            parts.put("kafka-names", kafkaNames(admin));
-        }
+        parts.put("broker-settings", brokerSettings());
+        parts.put("kafka-names", kafkaNames());
+        parts.put("inactive-settings", inactiveSettings());
         GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/configuration.md"));
         String expected = page.with(parts);
         if (Boolean.getBoolean("rowlock.docs.write")) {
@@ -60,53 +62,51 @@ class ConfigurationTest {
         return table.toString();
     }
 
-    private static String brokerSettings(List<ConfigEntry> settings) {
+    private static String brokerSettings() {
         MarkdownTable table = new MarkdownTable("broker setting", "default", "at run time", "what it does");
-        settings.forEach(setting -> table.row(
-                "`" + setting.name() + "`",
-                defaultValue(setting),
-                setting.isReadOnly() ? "no" : "yes",
-                CompatibilityTest.documentation(setting)));
+        BrokerConfigs.all().stream()
+                .filter(Setting::effective)
+                .forEach(setting -> table.row(
+                        "`" + setting.name() + "`",
+                        CompatibilityTest.code(Objects.requireNonNullElse(setting.defaultValue(), "")),
+                        BrokerConfigs.isDynamic(setting.name()) ? "yes" : "no",
+                        setting.fullDocumentation()));
         return table.toString();
     }
 
-    /** The shared broker sets some itself. */
-    private static String defaultValue(ConfigEntry setting) {
-        return setting.synonyms().stream()
-                .filter(value -> value.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG)
-                .map(value -> CompatibilityTest.code(value.value()))
-                .findFirst()
-                .orElse("");
+    private static String kafkaNames() {
+        Map<String, Set<String>> byAdvice = new TreeMap<>();
+        for (Setting setting : NodeConfigs.all()) {
+            String rejection = String.valueOf(catchThrowable(() -> BrokerConfigs.accept(setting.name(), "")).getMessage());
+            String advice = rejection.substring(rejection.indexOf(MEANS_NOTHING) + MEANS_NOTHING.length());
+            byAdvice.computeIfAbsent(advice, key -> new TreeSet<>()).add(setting.name());
+        }
+        MarkdownTable table = new MarkdownTable("Kafka's", "Rowlock's");
+        byAdvice.forEach((advice, names) -> table.row(families(names), withCode(advice)));
+        return table.toString();
     }
 
-    /** By what the node says to who writes them. */
-    private static String kafkaNames(Admin admin) {
-        Set<String> all =
-                KafkaSettingNamesTest.settings("kafka.server.KafkaConfig").keySet();
-        Map<String, Set<String>> byAnswer = new TreeMap<>();
-        KafkaSettingNamesTest.refusals(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"), all)
-                .forEach((name, refusal) -> {
-                    int reason = refusal.indexOf(MEANS_NOTHING);
-                    if (reason >= 0) {
-                        String answer = refusal.substring(reason + MEANS_NOTHING.length());
-                        byAnswer.computeIfAbsent(answer, key -> new TreeSet<>()).add(name);
-                    }
-                });
-        MarkdownTable table = new MarkdownTable("Kafka's", "ours, or why there is none");
-        // What to write instead comes first.
-        for (boolean instead : List.of(true, false)) {
-            byAnswer.forEach((answer, names) -> {
-                if (answer.contains("write rowlock.") == instead) {
-                    table.row(
-                            names.stream()
-                                    .map(name -> "`" + family(name, names, all) + "`")
-                                    .distinct()
-                                    .collect(joining(", ")),
-                            OURS.matcher(answer).replaceAll("`$0`"));
-                }
-            });
+    private static String inactiveSettings() {
+        MarkdownTable table = new MarkdownTable("settings", "accepted values", "why they have no effect");
+        for (boolean anyValue : List.of(true, false)) {
+            Map<String, Set<String>> byReason = new TreeMap<>();
+            BrokerConfigs.all().stream()
+                    .filter(setting -> !setting.effective() && setting.workingValues().isEmpty() == anyValue)
+                    .forEach(setting -> byReason.computeIfAbsent(setting.missing(), key -> new TreeSet<>()).add(setting.name()));
+            byReason.forEach((reason, names) -> table.row(families(names), anyValue ? "any" : "the default", withCode(reason)));
         }
         return table.toString();
+    }
+
+    private static String withCode(String text) {
+        return OURS.matcher(text).replaceAll("`$0`");
+    }
+
+    private static String families(Set<String> names) {
+        Set<String> all = Stream.concat(BrokerConfigs.all().stream(), NodeConfigs.all().stream())
+                .map(Setting::name)
+                .collect(toSet());
+        return names.stream().map(name -> "`" + family(name, names, all) + "`").distinct().collect(joining(", "));
     }
 
     /** The shortest beginning that only names of the same answer have, if several do. */

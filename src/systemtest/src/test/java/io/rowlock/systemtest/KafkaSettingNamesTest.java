@@ -1,5 +1,8 @@
 package io.rowlock.systemtest;
 
+import io.rowlock.broker.config.NodeConfigs;
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every setting that Apache Kafka's own definitions have is served or refused by name with a reason, and changes at run time as
+ * Every setting that Apache Kafka's own definitions have is described, accepts its default, and changes at run time as
  * there. The definitions are those that make Kafka's documentation.
  */
 @ExtendWith(SharedBroker.class)
@@ -36,12 +39,15 @@ class KafkaSettingNamesTest {
 
     private static final Pattern UPDATE_MODE = Pattern.compile("<th>Update Mode:</th><td>([a-z-]+)</td>");
 
+    /** Like the other throttles, it is described only while it is set. */
+    private static final String LOG_DIR_THROTTLE = "replica.alter.log.dirs.io.max.bytes.per.second";
+
     KafkaSettingNamesTest() {
         assumeTrue(Target.current() == Target.ROWLOCK);
     }
 
     /** Kafka's settings by name, each with how it is updated, if that is said. */
-    static Map<String, String> settings(String definitions) {
+    private static Map<String, String> settings(String definitions) {
         String html = KafkaTool.run(definitions).expectSuccess().out();
         Map<String, String> settings = new LinkedHashMap<>();
         Matcher each = SETTING.matcher(html);
@@ -52,11 +58,17 @@ class KafkaSettingNamesTest {
         return settings;
     }
 
-    /** What is said to one who wants to set it, by name: empty where that is allowed. */
-    static Map<String, String> refusals(Admin admin, ConfigResource resource, Iterable<String> names) {
+    private static Map<String, String> values(Admin admin, ConfigResource resource, Predicate<ConfigEntry> filter) {
+        return CompatibilityTest.settings(admin, resource.type(), resource.name()).stream()
+                .filter(entry -> entry.value() != null && filter.test(entry))
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+    }
+
+    /** The error message for each value, or an empty string if it is accepted. */
+    private static Map<String, String> refusals(Admin admin, ConfigResource resource, Map<String, String> values) {
         Map<String, KafkaFuture<Void>> answers = new LinkedHashMap<>();
-        for (String name : names) {
-            AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, "1"), OpType.SET);
+        for (String name : values.keySet()) {
+            AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, values.get(name)), OpType.SET);
             answers.put(
                     name,
                     admin.incrementalAlterConfigs(
@@ -79,15 +91,18 @@ class KafkaSettingNamesTest {
     }
 
     @Test
-    void everyTopicSettingIsServedOrRefusedByName(ServerProcess server) {
+    void everyTopicSettingAcceptsItsDefault(ServerProcess server) {
         Map<String, String> names = settings("org.apache.kafka.storage.internals.log.LogConfig");
         assertThat(names).hasSizeGreaterThan(25);
         ConfigResource topic =
                 new ConfigResource(ConfigResource.Type.TOPIC, Clients.topic(server, "all-settings", 1, Map.of()));
         try (Admin admin = Clients.admin(server)) {
-            assertThat(refusals(admin, topic, names.keySet()))
-                    .allSatisfy((name, text) -> assertThat(text).doesNotContain("Unknown topic config name"));
-            assertThat(refusals(admin, topic, List.of("nobody.knows.this")).values())
+            Map<String, String> defaults = values(admin, topic, entry -> true);
+            assertThat(defaults).containsKeys(names.keySet().toArray(String[]::new));
+            assertThat(refusals(admin, topic, defaults).values()).containsOnly("");
+            String copy = Clients.topic(server, "copied-settings", 1, defaults);
+            assertThat(values(admin, new ConfigResource(ConfigResource.Type.TOPIC, copy), entry -> true)).isEqualTo(defaults);
+            assertThat(refusals(admin, topic, Map.of("nobody.knows.this", "1")).values())
                     .singleElement()
                     .asString()
                     .contains("Unknown topic config name");
@@ -95,14 +110,16 @@ class KafkaSettingNamesTest {
     }
 
     @Test
-    void everyBrokerSettingIsServedOrRefusedByNameAndChangesAsInKafka(ServerProcess server) {
+    void everyBrokerSettingIsDescribedAndChangesAsInKafka(ServerProcess server) {
         Map<String, String> names = settings("kafka.server.KafkaConfig");
         assertThat(names).hasSizeGreaterThan(200);
         ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "1");
         try (Admin admin = Clients.admin(server)) {
-            assertThat(refusals(admin, node, names.keySet()))
-                    .allSatisfy((name, text) -> assertThat(text).doesNotContain("Unknown broker setting"));
-            assertThat(refusals(admin, node, List.of("nobody.knows.this")).values())
+            assertThat(CompatibilityTest.settings(admin, node.type(), node.name()))
+                    .extracting(ConfigEntry::name)
+                    .containsAll(names.keySet().stream().filter(name -> !name.endsWith(".throttled.rate") && !name.equals(LOG_DIR_THROTTLE)).toList());
+            assertThat(refusals(admin, node, values(admin, node, entry -> !entry.isReadOnly())).values()).containsOnly("");
+            assertThat(refusals(admin, node, Map.of("nobody.knows.this", "1")).values())
                     .singleElement()
                     .asString()
                     .contains("Unknown broker setting");
@@ -111,11 +128,23 @@ class KafkaSettingNamesTest {
                             admin.describeConfigs(List.of(node)).values().get(node))
                     .entries()) {
                 String mode = names.get(entry.name());
-                if (mode != null && entry.isReadOnly() != mode.equals("read-only")) {
+                if (mode != null && !NodeConfigs.contains(entry.name()) && entry.isReadOnly() != mode.equals("read-only")) {
                     otherwise.add(entry.name() + " is " + mode + " in Kafka");
                 }
             }
             assertThat(otherwise).isEmpty();
+        }
+    }
+
+    @Test
+    void aBrokerDescribesItsIdListenersAndLogDirectory(ServerProcess server) {
+        try (Admin admin = Clients.admin(server)) {
+            Map<String, String> values = values(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"), entry -> true);
+            assertThat(values).containsEntry("node.id", "1").containsEntry("broker.id", "1");
+            assertThat(values.get("listeners")).startsWith("CLIENT://").contains(":" + server.clientPort());
+            assertThat(values.get("advertised.listeners")).startsWith("CLIENT://").contains(":" + server.clientPort());
+            assertThat(Clients.get(admin.describeLogDirs(List.of(1)).descriptions().get(1)))
+                    .containsOnlyKeys(values.get("log.dirs"));
         }
     }
 }

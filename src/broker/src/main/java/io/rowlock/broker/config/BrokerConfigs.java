@@ -1,5 +1,7 @@
 package io.rowlock.broker.config;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import static io.rowlock.broker.config.Importance.HIGH;
 import static io.rowlock.broker.config.Importance.LOW;
 import static io.rowlock.broker.config.SettingType.BOOLEAN;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Every broker setting of Kafka 4.4 that means something here: written under {@code rowlock.broker.} and Kafka's name. */
+/** Every broker setting of Kafka 4.4 except {@link NodeConfigs}: written under {@code rowlock.broker.} and Kafka's name. */
 public final class BrokerConfigs {
 
     // Topics
@@ -226,6 +228,8 @@ public final class BrokerConfigs {
 
     private static final Map<String, Setting> ALL = TopicConfigs.byName(withTopicDefaults());
 
+    private static final Set<String> DYNAMIC = InactiveBrokerConfigs.dynamicInKafka();
+
     private BrokerConfigs() {}
 
     /** All of them, by name. */
@@ -266,9 +270,9 @@ public final class BrokerConfigs {
         return List.of(name);
     }
 
-    /** Whether the setting of that name changes while nodes run. */
+    /** Whether the setting of that name changes while nodes run, as it does in Kafka (KIP-226). */
     public static boolean isDynamic(String name) {
-        return DynamicSettings.contains(name);
+        return DYNAMIC.contains(name) && ALL.containsKey(name);
     }
 
     private static List<Setting> withTopicDefaults() {
@@ -281,6 +285,7 @@ public final class BrokerConfigs {
                 all.add(twin(topicSetting, name, name.equals(names.get(names.size() - 1))));
             }
         }
+        all.addAll(InactiveBrokerConfigs.allBut(all.stream().map(Setting::name).collect(Collectors.toSet())));
         return all;
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.broker.config;
 
+import java.util.Set;
 import io.rowlock.broker.config.Setting.BrokerName;
 import io.rowlock.broker.config.SettingValue.Candidate;
 import java.time.Duration;
@@ -18,6 +19,11 @@ public final class BrokerSettings {
 
     /** The longest time that can still be counted in nanoseconds: 292 years, which is as good as for ever. */
     static final long DURATION_MS_MAX = Long.MAX_VALUE / 1_000_000;
+
+    private static final Set<String> THROTTLE_RATES = Set.of(
+            ReplicationConfigs.LEADER_THROTTLED_RATE.name(),
+            ReplicationConfigs.FOLLOWER_THROTTLED_RATE.name(),
+            "replica.alter.log.dirs.io.max.bytes.per.second");
 
     /** Kafka's bound: with less, each compaction would take in next to nothing of a log. */
     private static final long KEY_BYTES_PER_THREAD_MIN = 1 << 20;
@@ -344,12 +350,25 @@ public final class BrokerSettings {
         return topicDefaults;
     }
 
-    /** All settings that do something in this version, by name, with their values. */
+    /** All settings by name, with their values. As in Kafka, a throttle rate is listed only while it is set. */
     public List<SettingValue> describe() {
         return BrokerConfigs.all().stream()
-                .filter(Setting::effective)
                 .map(setting -> new SettingValue(setting, valueOrNull(setting), candidates(setting.name())))
+                .filter(value -> value.source() != SettingSource.DEFAULT_CONFIG
+                        || !THROTTLE_RATES.contains(value.setting().name()))
                 .toList();
+    }
+
+    /** Returns a warning for each setting that has no effect and is set to another value than its default. */
+    public List<String> ineffective() {
+        List<String> warnings = new ArrayList<>();
+        for (Setting setting : BrokerConfigs.all()) {
+            String value = valueOrNull(setting);
+            if (!setting.effective() && value != null && !value.equals(setting.defaultValue())) {
+                warnings.add("Broker setting " + setting.name() + "=" + value + " has no effect: " + setting.missing());
+            }
+        }
+        return warnings;
     }
 
     /** What is set at run time for all nodes, by name, each with that value alone. */

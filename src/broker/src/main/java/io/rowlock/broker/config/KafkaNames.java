@@ -22,12 +22,8 @@ final class KafkaNames {
             "write rowlock.listeners.<name>.host, .port, .advertised-host, .advertised-port";
 
     private static final Map<String, String> TOPIC = Map.ofEntries(
-            Map.entry("remote.", NO_TIERS),
-            Map.entry("local.", NO_TIERS),
             Map.entry("message.downconversion.enable", "batches are never converted to older formats"),
-            Map.entry("message.format.version", "there is one format of record batches, version 2"),
-            Map.entry("max.decompressed.message.bytes", "records are not decompressed"),
-            Map.entry("errors.deadletterqueue.", NO_GROUPS));
+            Map.entry("message.format.version", "there is one format of record batches, version 2"));
 
     /** A name that ends with a dot stands for all that begin with it; the first that fits gives the reason. */
     private static final Map<String, String> BROKER = brokerNames();
@@ -67,8 +63,8 @@ final class KafkaNames {
                 "zookeeper.",
                 "metadata.",
                 "process.roles",
-                "unstable.",
-                "controlled.");
+                "unstable.");
+        each(reasons, "a node that stops always hands its partitions over first", "controlled.");
         each(reasons, NO_CONTROLLER, "initial.broker.registration.timeout.ms", "server.max.startup.time.ms");
         each(reasons, "the lease stands for it; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
         each(reasons, "the lease stands for it; write rowlock.lease.ttl", "broker.session.timeout.ms");
@@ -89,8 +85,6 @@ final class KafkaNames {
                 reasons,
                 NO_TIERS,
                 "remote.",
-                "log.remote.",
-                "log.local.",
                 "rlmm.",
                 "rsm.",
                 "follower.fetch.last.tiered.offset.enable");
@@ -108,7 +102,7 @@ final class KafkaNames {
         each(reasons, "one connection to each leader carries all partitions followed there", "num.replica.fetchers");
         each(
                 reasons,
-                "a leader finds its high watermark anew after a start",
+                "high watermarks are checkpointed on a fixed schedule",
                 "replica.high.watermark.checkpoint.interval.ms");
         each(reasons, "sockets are set up as the operating system has it", "replica.socket.receive.buffer.bytes");
         each(reasons, NO_CLASSES, "create.topic.policy.class.name", "alter.config.policy.class.name", "config.");
@@ -119,12 +113,12 @@ final class KafkaNames {
         each(reasons, "write queued.max.request.bytes, which bounds what requests cost", "queued.max.requests");
         each(
                 reasons,
-                "a node has one data directory, which ends the node if it fails",
+                "a node has only one data directory",
                 "log.dir.",
                 "cordoned.log.dirs");
         each(
                 reasons,
-                "checkpoints are written when what they say changes",
+                "checkpoints are written on a fixed schedule",
                 "log.flush.offset.",
                 "log.flush.start.offset.");
         each(
@@ -139,8 +133,7 @@ final class KafkaNames {
                 "log.message.format.version",
                 "inter.broker.");
         each(reasons, "batches are never converted to older formats", "log.message.downconversion.enable");
-        each(reasons, "records are not decompressed", "max.decompressed.message.bytes");
-        each(reasons, "it is a topic setting of Kafka's own tests", "internal.");
+        each(reasons, "it is for Kafka's own tests", "internal.");
         return reasons;
     }
 

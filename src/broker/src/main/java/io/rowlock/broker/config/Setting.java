@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param sensitive whether its value is never shown
  * @param effective whether it does anything in this version
  * @param workingValues the only values, in canonical form, that do what they say in this version; empty where all do
- * @param missing why {@code workingValues} is not empty; empty where it is
+ * @param missing why it has no effect or {@code workingValues} is not empty; empty otherwise
  * @param brokerNames for a topic setting, what it falls back to, in order
  * @param documentation one or two sentences
  */
@@ -51,14 +51,14 @@ public record Setting(
         }
         if (!workingValues.isEmpty() && !workingValues.contains(value)) {
             throw new InvalidSettingException(
-                    name, name + "=" + raw + " is not supported by this version: " + missing + "; " + remedy());
+                    name, name + (sensitive ? "" : "=" + raw) + " is not supported by this version: " + missing + "; " + remedy());
         }
         return value;
     }
 
     /** The documentation, with what this version does not do. */
     public String fullDocumentation() {
-        if (workingValues.isEmpty()) {
+        if (missing.isEmpty()) {
             return documentation;
         }
         return documentation + (effective ? " Limited in this version: " : " Has no effect in this version: ") + missing
@@ -132,7 +132,7 @@ public record Setting(
             return this;
         }
 
-        /** Does nothing yet, because of {@code reason}; only values under which nothing is what it does are taken. */
+        /** Does nothing yet, because of {@code reason}; accepts only the {@code harmless} values, or any if none are given. */
         Builder notEffective(String reason, String... harmless) {
             this.effective = false;
             return working(reason, harmless);
@@ -140,7 +140,7 @@ public record Setting(
 
         /** Works, but because of {@code reason} only for these values. */
         Builder working(String reason, String... values) {
-            this.workingValues = Set.of(values);
+            this.workingValues = Set.copyOf(List.of(values));
             this.missing = reason;
             return this;
         }
@@ -162,7 +162,7 @@ public record Setting(
                     defaultValue,
                     rule,
                     importance,
-                    false,
+                    type == SettingType.PASSWORD,
                     effective,
                     workingValues,
                     missing,

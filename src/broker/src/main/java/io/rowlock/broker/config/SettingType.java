@@ -10,9 +10,12 @@ public enum SettingType {
     BOOLEAN(1, "true or false"),
     STRING(2, "a word"),
     INT(3, "a whole number from " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE),
+    SHORT(4, "a whole number from " + Short.MIN_VALUE + " to " + Short.MAX_VALUE),
     LONG(5, "a whole number"),
     DOUBLE(6, "a number such as 0.5"),
-    LIST(7, "words separated by commas");
+    LIST(7, "words separated by commas"),
+    CLASS(8, "a class name"),
+    PASSWORD(9, "any text");
 
     private final byte code;
     private final String expected;
@@ -38,7 +41,8 @@ public enum SettingType {
         try {
             return switch (this) {
                 case BOOLEAN -> canonicalBoolean(value);
-                case STRING -> value;
+                case STRING, CLASS, PASSWORD -> value;
+                case SHORT -> Short.toString(Short.parseShort(value));
                 case INT -> Integer.toString(Integer.parseInt(value));
                 case LONG -> Long.toString(Long.parseLong(value));
                 case DOUBLE -> canonicalDouble(value);

@@ -1,5 +1,6 @@
 package io.rowlock.broker.config;
 
+import java.util.stream.Stream;
 import static io.rowlock.broker.config.Importance.HIGH;
 import static io.rowlock.broker.config.Importance.LOW;
 import static io.rowlock.broker.config.SettingType.BOOLEAN;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Every topic setting of Kafka 4.4 that means something here. */
+/** Every topic setting of Kafka 4.4. */
 public final class TopicConfigs {
 
     static final long MINUTE_MS = 60_000;
@@ -220,7 +221,7 @@ public final class TopicConfigs {
                     "The replicas that copy no faster than follower.replication.throttled.rate until they are in sync, as"
                             + " partition:node, or * for all.");
 
-    private static final Map<String, Setting> ALL = byName(List.of(
+    private static final List<Setting> STORED = List.of(
             SEGMENT_BYTES,
             SEGMENT_MS,
             SEGMENT_JITTER_MS,
@@ -248,7 +249,10 @@ public final class TopicConfigs {
             MAX_COMPACTION_LAG_MS,
             MIN_CLEANABLE_DIRTY_RATIO,
             LEADER_REPLICATION_THROTTLED_REPLICAS,
-            FOLLOWER_REPLICATION_THROTTLED_REPLICAS));
+            FOLLOWER_REPLICATION_THROTTLED_REPLICAS);
+
+    private static final Map<String, Setting> ALL =
+            byName(Stream.concat(STORED.stream(), InactiveTopicConfigs.ALL.stream()).toList());
 
     private TopicConfigs() {}
 
@@ -276,7 +280,7 @@ public final class TopicConfigs {
             throw new InvalidSettingException(
                     name, "Null value not supported for topic config " + name + ": leave it out to have the default");
         }
-        return setting.accept(value);
+        return setting.accept(EquivalentValues.usual(setting, value));
     }
 
     private static String unknown(String name) {

@@ -151,9 +151,8 @@ class BrokerSettingsTest {
     }
 
     @Test
-    void describesWhatDoesSomethingWithItsSources() {
+    void describesSettingsWithTheirSources() {
         BrokerSettings settings = BrokerSettings.of(Map.of("num.partitions", "3"));
-        assertThat(settings.describe()).allMatch(value -> value.setting().effective());
         assertThat(settings.describe())
                 .filteredOn(value -> value.setting().name().equals("num.partitions"))
                 .singleElement()

@@ -1,5 +1,7 @@
 package io.rowlock.broker.config;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every setting that Kafka has is either known here, with Kafka's type and default, or refused with a reason. */
+/** Every setting that Kafka has is accepted at the values that ask for nothing unsupported. */
 class KafkaSettingsTest {
 
     static Stream<Arguments> kafkaTopicSettings() throws IOException {
@@ -31,15 +33,9 @@ class KafkaSettingsTest {
 
     @ParameterizedTest
     @MethodSource("kafkaTopicSettings")
-    void topicSettingIsAsInKafkaOrRefusedWithAReason(List<String> line) {
+    void topicSettingIsAsInKafka(List<String> line) {
         String name = line.get(0);
-        Setting setting = TopicConfigs.find(name);
-        if (setting == null) {
-            assertThatThrownBy(() -> TopicConfigs.accept(name, line.get(2)))
-                    .isInstanceOf(InvalidSettingException.class)
-                    .hasMessageStartingWith("Topic config " + name + " is not supported: ");
-            return;
-        }
+        Setting setting = Objects.requireNonNull(TopicConfigs.find(name), name);
         assertThat(setting.type().name()).isEqualTo(line.get(1));
         assertThat(setting.defaultValue()).isEqualTo(line.get(2));
         assertThat(setting.brokerNames().stream().map(Setting.BrokerName::name))
@@ -50,24 +46,23 @@ class KafkaSettingsTest {
 
     @ParameterizedTest
     @MethodSource("kafkaBrokerSettings")
-    void brokerSettingIsAsInKafkaOrRefusedWithAReason(List<String> line) {
+    void brokerSettingAcceptsKafkasDefaultOrNamesRowlocksSetting(List<String> line) {
         String name = line.get(0);
+        String kafkaDefault = line.get(2);
         Setting setting = BrokerConfigs.find(name);
         if (setting == null) {
-            assertThatThrownBy(() -> BrokerConfigs.accept(name, line.get(2)))
+            assertThat(NodeConfigs.contains(name)).isTrue();
+            assertThatThrownBy(() -> BrokerConfigs.accept(name, kafkaDefault))
                     .isInstanceOf(InvalidSettingException.class)
-                    .hasMessageStartingWith("Kafka's " + name + " means nothing here: ");
+                    .hasMessageContaining("write rowlock.");
             return;
         }
-        assertThat(String.valueOf(setting.defaultValue())).isEqualTo(line.get(2));
+        assertThat(String.valueOf(setting.defaultValue()))
+                .isEqualTo(name.equals("group.coordinator.rebalance.protocols") ? "classic" : kafkaDefault);
         if (setting.defaultValue() != null) {
-            assertThat(BrokerConfigs.accept(name, setting.defaultValue())).isEqualTo(setting.defaultValue());
+            assertThat(BrokerConfigs.accept(name, kafkaDefault)).isEqualTo(kafkaDefault);
         }
     }
-
-    /** Our own, and what Kafka takes only at run time and so leaves out of the list. */
-    private static final Set<String> NOT_IN_THE_LIST =
-            Set.of("record.validation", "leader.replication.throttled.rate", "follower.replication.throttled.rate");
 
     @Test
     void knowsNoSettingThatKafkaHasNotButItsOwn() throws IOException {
@@ -75,55 +70,99 @@ class KafkaSettingsTest {
                 .isSubsetOf(lines("kafka-topic-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());
-        assertThat(BrokerConfigs.all().stream().map(Setting::name).filter(name -> !NOT_IN_THE_LIST.contains(name)))
+        assertThat(BrokerConfigs.all().stream().map(Setting::name).filter(name -> !name.equals("record.validation")))
                 .isSubsetOf(lines("kafka-broker-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "remote.copy.lag.ms",
-                "remote.copy.lag.bytes",
-                "max.decompressed.message.bytes",
-                "message.downconversion.enable",
-                "errors.deadletterqueue.group.enable"
-            })
-    void namesThatKafkaAddedIn44AreRefusedWithAReason(String name) {
-        assertThatThrownBy(() -> TopicConfigs.accept(name, "1"))
-                .hasMessageStartingWith("Topic config " + name + " is not supported: ");
+    @CsvSource(delimiter = '|', textBlock = """
+            local.retention.ms                    | 3600000        | 3600000
+            remote.log.copy.disable               | TRUE           | true
+            retention.bytes                       | -2             | -1
+            cleanup.policy                        | delete, delete | delete
+            leader.replication.throttled.replicas | 0:1,,0:1,      | 0:1
+            """)
+    void unusualTopicValuesThatKafkaAcceptsAreAccepted(String name, String value, String canonical) {
+        assertThat(TopicConfigs.accept(name, value)).isEqualTo(canonical);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            remote.storage.enable               | true
+            errors.deadletterqueue.group.enable | true
+            local.retention.ms                  | -3
+            remote.copy.lag.bytes               | -2
+            cleanup.policy                      | ,
+            message.downconversion.enable       | true
+            """)
+    void invalidAndUnsupportedTopicValuesAreRejected(String name, String value) {
+        assertThatThrownBy(() -> TopicConfigs.accept(name, value))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessageContaining(name);
+    }
+
+    /** A C program may count the terminator. PostgreSQL cannot store it. */
+    @Test
+    void aTrailingNulIsTrimmedAsInKafkaAndAnyOtherIsRejected() {
+        for (Setting setting : TopicConfigs.all()) {
+            assertThat(TopicConfigs.accept(setting.name(), setting.defaultValue() + "\0")).isEqualTo(setting.defaultValue());
+            assertThatThrownBy(() -> TopicConfigs.accept(setting.name(), "1\0x")).isInstanceOf(InvalidSettingException.class);
+        }
+        for (Setting setting : BrokerConfigs.all()) {
+            if (BrokerConfigs.isDynamic(setting.name())) {
+                assertThatThrownBy(() -> BrokerConfigs.accept(setting.name(), "1\0x"), setting.name())
+                        .isInstanceOf(InvalidSettingException.class);
+            }
+        }
     }
 
     @Test
-    void whatIsNotEffectiveTakesItsDefaultAndSaysWhyItTakesNothingElse() {
-        Stream.concat(TopicConfigs.all().stream(), BrokerConfigs.all().stream())
-                .filter(setting -> !setting.effective())
-                .forEach(setting -> {
-                    assertThat(setting.missing()).as(setting.name()).isNotEmpty();
-                    if (setting.defaultValue() != null) {
-                        assertThat(setting.workingValues()).as(setting.name()).contains(setting.defaultValue());
-                    }
-                });
+    void tuningOfAMissingComponentIsAcceptedWithAWarning() {
+        BrokerSettings settings = BrokerSettings.of(Map.of("offsets.topic.replication.factor", "1", "num.io.threads", "8"));
+        assertThat(settings.ineffective())
+                .singleElement()
+                .asString()
+                .startsWith("Broker setting offsets.topic.replication.factor=1 has no effect: ");
     }
 
-    /** Of those that mean something here, the same change while a node runs as in Kafka. */
+    @ParameterizedTest
+    @CsvSource({
+        "remote.log.storage.system.enable,true",
+        "transaction.two.phase.commit.enable,true",
+        "authorizer.class.name,org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+        "ssl.client.auth,required",
+        "max.connections.per.ip,10",
+        "group.coordinator.rebalance.protocols,consumer"
+    })
+    void aBrokerValueThatAsksForAMissingFeatureIsRejected(String name, String value) {
+        assertThatThrownBy(() -> BrokerConfigs.accept(name, value))
+                .hasMessageStartingWith(name + "=" + value + " is not supported by this version: ");
+    }
+
     @Test
-    void theSameSettingsAreDynamicAsInKafka() throws IOException {
-        Set<String> dynamicInKafka =
-                lines("kafka-dynamic-settings.tsv").map(KafkaSettingsTest::name).collect(Collectors.toSet());
-        assertThat(BrokerConfigs.all().stream().map(Setting::name).filter(BrokerConfigs::isDynamic))
+    void aRejectedPasswordIsNotRepeated() {
+        assertThatThrownBy(() -> BrokerConfigs.accept("ssl.key.password", "hunter2"))
+                .hasMessageStartingWith("ssl.key.password is not supported")
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void everySettingWithoutEffectSaysWhy() {
+        assertThat(Stream.concat(TopicConfigs.all().stream(), BrokerConfigs.all().stream()).filter(setting -> !setting.effective()))
                 .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(BrokerConfigs.all().stream()
-                        .map(Setting::name)
-                        .filter(dynamicInKafka::contains)
-                        .toList());
-        // Whatever may be set for single nodes only concerns listeners and security, and none of it is here.
-        assertThat(lines("kafka-dynamic-settings.tsv")
-                        .map(line -> (List<?>) line.get()[0])
-                        .filter(line -> line.get(1).equals("per-broker"))
-                        .map(line -> (String) line.get(0)))
-                .noneMatch(name -> BrokerConfigs.find(name) != null);
+                .allSatisfy(setting -> assertThat(setting.missing()).isNotEmpty());
+    }
+
+    /** Such a setting could not be set for all nodes. */
+    @Test
+    void noSettingWithAnEffectIsPerBrokerInKafka() throws IOException {
+        assertThat(lines("kafka-broker-settings.tsv")
+                        .filter(line -> ((List<?>) line.get()[0]).get(3).equals("per-broker"))
+                        .map(line -> BrokerConfigs.find(name(line))))
+                .isNotEmpty()
+                .noneMatch(setting -> setting != null && setting.effective());
     }
 
     private static String name(Arguments line) {

@@ -156,7 +156,7 @@ class TopicSettingsTest {
         "preallocate,yes,'Invalid value yes for configuration preallocate: write true or false'",
         "message.timestamp.type,createtime,'Invalid value createtime for configuration message.timestamp.type: write one of"
                 + " CreateTime, LogAppendTime'",
-        "cleanup.policy,'delete,delete','Invalid value delete,delete for configuration cleanup.policy: write one or more of"
+        "cleanup.policy,'delete,burn','Invalid value delete,burn for configuration cleanup.policy: write one or more of"
                 + " delete, compact, each once, separated by commas'",
         "min.cleanable.dirty.ratio,1.01,'Invalid value 1.01 for configuration min.cleanable.dirty.ratio: write a number from"
                 + " 0 to 1'",
@@ -179,7 +179,7 @@ class TopicSettingsTest {
     @CsvSource({
         "preallocate,true,'preallocate=true is not supported by this version: segment files are not allocated in advance; leave"
                 + " it out, or write false'",
-        "remote.storage.enable,true,'Topic config remote.storage.enable is not supported: there is no tiered storage'"
+        "remote.storage.enable,true,'remote.storage.enable=true is not supported by this version: there is no tiered storage; leave it out, or write false'"
     })
     void refusesByNameWhatItWouldNotDo(String name, String value, String message) {
         assertThatThrownBy(() -> TopicConfigs.accept(name, value)).hasMessage(message);

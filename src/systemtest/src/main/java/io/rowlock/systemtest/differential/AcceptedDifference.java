@@ -18,20 +18,6 @@ public enum AcceptedDifference {
             "features are what a KRaft quorum finalizes: there is none, and no transactions of version 2 or groups of"
                     + " KIP-848 yet",
             d -> d.api().equals("ApiVersions") && d.path().matches("(supported|finalized)_features.*")),
-    TIERED_STORAGE(
-            "No settings of tiered storage",
-            "there is none, so its settings are refused by name",
-            d -> d.path().endsWith("configs[]")
-                    && isAbsent(d.rowlock())
-                    && d.element().matches(".*/(local\\.retention|remote\\.(copy|log|storage))\\..*")),
-    DEAD_LETTER_TOPICS(
-            "No topic setting errors.deadletterqueue.group.enable",
-            "it applies to share groups, which are not served",
-            d -> isAbsentSetting(d, "errors.deadletterqueue.group.enable")),
-    DECOMPRESSED_SIZE(
-            "No topic setting max.decompressed.message.bytes",
-            "where a batch is decompressed, the limit is fixed at 256 MiB",
-            d -> isAbsentSetting(d, "max.decompressed.message.bytes")),
     CLUSTER_WIDE_MIN_INSYNC(
             "min.insync.replicas of a topic that does not set it is a default",
             "Kafka keeps a cluster-wide dynamic value of it for its eligible leader replicas (KIP-966)",
@@ -172,12 +158,6 @@ public enum AcceptedDifference {
     /** Whether it is a message, not nothing. */
     private static boolean isText(String value) {
         return !value.isEmpty() && !value.equals("null") && !isAbsent(value);
-    }
-
-    private static boolean isAbsentSetting(Difference difference, String name) {
-        return difference.path().endsWith("configs[]")
-                && isAbsent(difference.rowlock())
-                && difference.element().endsWith("/" + name);
     }
 
     private static boolean isAbsent(String value) {

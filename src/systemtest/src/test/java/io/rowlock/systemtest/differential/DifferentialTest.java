@@ -39,6 +39,7 @@ class DifferentialTest {
             assertThat(run.accepted().keySet())
                     .as("accepted differences that still occur")
                     .containsAll(EnumSet.allOf(AcceptedDifference.class));
+            assertThat(findings(run, EdgeCases.sequence())).as("edge cases").isEmpty();
             check(run, FIRST, Generator.everyVersion(FIRST, versions));
             for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
                 check(run, seed, Generator.sequence(seed, STEPS, versions));

@@ -58,7 +58,7 @@ final class KnownDifferences {
                 produce("t0", 1, batch(new Ref(Ref.Kind.PRODUCER_ID, "p1"), 5, Damage.NONE)));
     }
 
-    private static Request request(ApiKeys api, int version, Map<String, Object> body) {
+    static Request request(ApiKeys api, int version, Map<String, Object> body) {
         return request(api, "", version, body);
     }
 
@@ -66,7 +66,7 @@ final class KnownDifferences {
         return new Request(api, (short) version, "a", label, false, body);
     }
 
-    private static Request create(String name, boolean validateOnly, String setting, String value) {
+    static Request create(String name, boolean validateOnly, String setting, String value) {
         Map<String, Object> topic = Map.of(
                 "name",
                 Ref.topic(name),
@@ -82,7 +82,7 @@ final class KnownDifferences {
                 Map.of("topics", List.of(topic), "timeout_ms", TIMEOUT_MS, "validate_only", validateOnly));
     }
 
-    private static Request produce(String name, int acks) {
+    static Request produce(String name, int acks) {
         return produce(name, acks, batch(-1L, -1, Damage.NONE));
     }
 
@@ -114,7 +114,7 @@ final class KnownDifferences {
         return List.of(Map.of("topic", TOPIC, "partitions", List.of(partition)));
     }
 
-    private static Request describe(Object... resources) {
+    static Request describe(Object... resources) {
         return request(
                 ApiKeys.DESCRIBE_CONFIGS,
                 4,

@@ -46,6 +46,11 @@ public final class ProjectLayout {
         return built(root().resolve("src/kafka-peer/target/connect-plugins"));
     }
 
+    /** The {@code plugin.path} of a worker that runs MirrorMaker 2. */
+    public static Path mirrorMakerPlugins() {
+        return built(root().resolve("src/kafka-peer/target/mirror-plugins"));
+    }
+
     /** The jars of {@link #kafkaClassPath}. */
     public static List<File> kafkaJars() {
         return List.of(Objects.requireNonNull(kafkaLibraries().toFile().listFiles()));

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.configs;
 
+import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.cluster.ConfigChange;
 import io.rowlock.broker.cluster.ConfigChange.Decision;
 import io.rowlock.broker.cluster.ConfigChange.Decision.Become;
@@ -55,7 +56,7 @@ final class ConfigEdits {
             try {
                 next.replaceAll(TopicConfigs::accept);
                 TopicSettings.checkTogether(next, atStart.inForce(overrides, self, unusable -> {}));
-                return new Become(next);
+                return new Become(InactiveTopicConfigs.removeFrom(next));
             } catch (InvalidSettingException e) {
                 return new Refuse(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.configs;
 
+import java.util.Comparator;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
@@ -41,18 +42,17 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private final Supplier<MetadataImage> image;
     private final Supplier<BrokerSettings> settings;
     private final LogLevels logLevels;
+    private final NodeDescription node;
     private final int self;
 
-    /**
-     * @param settings in force
-     * @param self id of this node
-     */
+    /** @param settings in force */
     public DescribeConfigsHandler(
-            Supplier<MetadataImage> image, Supplier<BrokerSettings> settings, LogLevels logLevels, int self) {
+            Supplier<MetadataImage> image, Supplier<BrokerSettings> settings, LogLevels logLevels, NodeDescription node) {
         this.image = image;
         this.settings = settings;
         this.logLevels = logLevels;
-        this.self = self;
+        this.node = node;
+        this.self = node.id();
     }
 
     @Override
@@ -109,13 +109,13 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             return described(settings.get().describeAllNodes(), value -> false, resource, request);
         }
         DescribeConfigsResult refusal = checkNode(name, " or empty string, but received ");
-        return refusal != null
-                ? refusal
-                : described(
-                        settings.get().describe(),
-                        value -> !BrokerConfigs.isDynamic(value.setting().name()),
-                        resource,
-                        request);
+        if (refusal != null) {
+            return refusal;
+        }
+        List<SettingValue> values = new ArrayList<>(settings.get().describe());
+        values.addAll(node.values(image.get().node(self)));
+        values.sort(Comparator.comparing(value -> value.setting().name()));
+        return described(values, value -> !BrokerConfigs.isDynamic(value.setting().name()), resource, request);
     }
 
     private @Nullable DescribeConfigsResult checkNode(String name, String butReceived) {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.topics;
 
+import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Refuse;
 import io.rowlock.broker.cluster.MetadataImage;
@@ -176,6 +177,6 @@ final class TopicPlanner {
     }
 
     private Create create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
-        return new Create(new NewTopic(random.uuid(), name, TopicNames.isInternal(name), replicas, configs));
+        return new Create(new NewTopic(random.uuid(), name, TopicNames.isInternal(name), replicas, InactiveTopicConfigs.removeFrom(configs)));
     }
 }

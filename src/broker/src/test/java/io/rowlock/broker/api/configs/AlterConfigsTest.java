@@ -85,6 +85,15 @@ class AlterConfigsTest {
         cluster.create("t", configs, List.of(List.of(1)));
     }
 
+    /** A node of the previous release stops serving a topic that has a setting it does not know. */
+    @Test
+    void topicSettingsOfMissingFeaturesAreAcceptedButNotStored() {
+        create(Map.of());
+        assertThat(change(TOPIC, "t", op(SET, "remote.storage.enable", "false"), op(SET, "local.retention.ms", "5"), op(SET, "retention.bytes", "-2")))
+                .isEqualTo("NONE");
+        assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.bytes", "-1"));
+    }
+
     @Test
     void singleSettingsChangeAndTheOthersStay() {
         create(Map.of("segment.ms", "1", "retention.ms", "2", "cleanup.policy", "compact"));
@@ -130,7 +139,7 @@ class AlterConfigsTest {
                     0 | retention.ms           | soon | INVALID_CONFIG: Invalid value soon for configuration retention.ms
                     0 | retention.ms           | -2   | INVALID_CONFIG: Invalid value -2 for configuration retention.ms
                     0 | retention.mss          | 1    | INVALID_CONFIG: Unknown topic config name: retention.mss
-                    0 | remote.storage.enable  | true | INVALID_CONFIG: Topic config remote.storage.enable is not supported
+                    0 | remote.storage.enable  | true | INVALID_CONFIG: remote.storage.enable=true is not supported
                     2 | retention.ms           | 1    | INVALID_CONFIG: Can't APPEND to key retention.ms because its type is not LIST.
                     3 | no.such.name           | 1    | INVALID_CONFIG: Can't SUBTRACT to key no.such.name because its type is not LIST.
                     2 | cleanup.policy         | burn | INVALID_CONFIG: Invalid value delete,burn for configuration cleanup.policy
@@ -210,7 +219,7 @@ class AlterConfigsTest {
                     0 | num.partitions              | 4    | INVALID_REQUEST: Cannot update these configs dynamically: [num.partitions]
                     0 | log.retention.hours         | 4    | INVALID_REQUEST: Cannot update these configs dynamically: [log.retention.hours]
                     0 | max.connections             | -1   | INVALID_REQUEST: Invalid value -1 for configuration max.connections
-                    0 | num.io.threads              | 4    | INVALID_REQUEST: Kafka's num.io.threads means nothing here:
+                    0 | num.io.threads              | 4    | INVALID_REQUEST: num.io.threads=4 is not supported
                     0 | nosuchname                  | 4    | INVALID_REQUEST: Unknown broker setting nosuchname
                     0 | log.cleaner.threads         | 5    | INVALID_REQUEST: log.cleaner.dedupe.buffer.size=4194304 is too little for log.cleaner.threads=5
                     2 | max.connections             | 4    | INVALID_CONFIG: Config value append is not allowed for config key: max.connections

@@ -1,5 +1,9 @@
 package io.rowlock.broker.api.configs;
 
+import io.rowlock.broker.cluster.NodeState;
+import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.Endpoint;
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
@@ -29,13 +33,14 @@ class DescribeConfigsHandlerTest {
     private final TestCluster cluster = new TestCluster();
     private final MapLogLevels levels = new MapLogLevels();
     private BrokerOverrides overrides = BrokerOverrides.NONE;
+    private final NodeDescription node = new NodeDescription(1, "/data/log");
     private final DescribeConfigsHandler handler = new DescribeConfigsHandler(
             cluster::image,
             () -> BrokerSettings.of(
                             Map.of("num.partitions", "3", "log.segment.bytes", "3000000", "log.retention.hours", "5"))
                     .with(overrides, 1),
             levels,
-            1);
+            node);
 
     private static DescribeConfigsResource resource(int type, String name) {
         return new DescribeConfigsResource()
@@ -141,7 +146,47 @@ class DescribeConfigsHandlerTest {
         assertThat(result.configs())
                 .extracting(DescribeConfigsResourceResult::name)
                 .contains("log.retention.check.interval.ms")
-                .doesNotContain("num.recovery.threads.per.data.dir");
+                .doesNotHaveDuplicates();
+        assertThat(config(result, "num.recovery.threads.per.data.dir").documentation()).contains("Has no effect");
+        assertThat(config(result, "group.coordinator.rebalance.protocols").value()).isEqualTo("classic");
+        assertThat(config(result, "ssl.key.password").isSensitive()).isTrue();
+    }
+
+    @Test
+    void aThrottleRateIsListedOnlyWhileItIsSet() {
+        String leader = "leader.replication.throttled.rate";
+        assertThat(describe(resource(BROKER, "1")).configs()).noneMatch(config -> config.name().contains("throttled"));
+
+        overrides = BrokerOverrides.NONE.withNode(1, Map.of(leader, "100"));
+        assertThat(describe(resource(BROKER, "1")).configs())
+                .filteredOn(config -> config.name().contains("throttled"))
+                .extracting(DescribeConfigsResourceResult::name, DescribeConfigsResourceResult::value, DescribeConfigsResourceResult::configSource)
+                .containsExactly(tuple(leader, "100", (byte) 2));
+    }
+
+    @Test
+    void describesTheNodeUnderKafkasNames() {
+        node.addPeerListener("a-peer", "::1", 9093);
+        node.addClientListener("client", "0.0.0.0", 9092);
+        Map<String, Endpoint> endpoints = Map.of(
+                "a-peer", new Endpoint("::1", 9093, "PLAINTEXT"), "client", new Endpoint("example", 19092, "PLAINTEXT"));
+
+        assertThat(node.values(new NodeInfo(1, 1, new UUID(1, 1), "east", endpoints, NodeState.ACTIVE)))
+                .extracting(value -> value.setting().name() + "=" + value.value())
+                .containsExactly(
+                        "node.id=1",
+                        "broker.id=1",
+                        "broker.rack=east",
+                        "listeners=CLIENT://0.0.0.0:9092,A-PEER://[::1]:9093",
+                        "advertised.listeners=CLIENT://example:19092,A-PEER://[::1]:9093",
+                        "listener.security.protocol.map=CLIENT:PLAINTEXT,A-PEER:PLAINTEXT",
+                        "inter.broker.listener.name=A-PEER",
+                        "log.dirs=/data/log",
+                        "log.dir=/data/log");
+        DescribeConfigsResult result = describe(resource(BROKER, "1"));
+        assertThat(config(result, "node.id").readOnly()).isTrue();
+        assertThat(config(result, "node.id").configSource()).isEqualTo((byte) 4);
+        assertThat(config(result, "broker.rack").value()).isEqualTo("rack1");
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.rowlock.broker.config;
+
+import static io.rowlock.broker.config.SettingType.BOOLEAN;
+import static io.rowlock.broker.config.SettingType.INT;
+import static io.rowlock.broker.config.SettingType.LONG;
+import static io.rowlock.broker.config.ValueRule.atLeast;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Kafka's topic settings for features that Rowlock does not have. MirrorMaker 2 and other tools copy them from topic to topic, so they are
+ * accepted unless they turn the feature on. They are never stored: a node of the previous release stops serving a topic that has a
+ * setting it does not know.
+ */
+public final class InactiveTopicConfigs {
+
+    private static final System.Logger LOG = System.getLogger(InactiveTopicConfigs.class.getName());
+    private static final String NO_TIERS = "there is no tiered storage";
+
+    static final List<Setting> ALL = List.of(
+            Setting.named("remote.storage.enable", BOOLEAN, "false")
+                    .notEffective(NO_TIERS, "false")
+                    .saying("Whether old segments move to remote storage."),
+            Setting.named("remote.log.copy.disable", BOOLEAN, "false")
+                    .notEffective(NO_TIERS)
+                    .saying("Whether copying to remote storage is paused."),
+            Setting.named("remote.log.delete.on.disable", BOOLEAN, "false")
+                    .notEffective(NO_TIERS)
+                    .saying("Whether turning remote storage off deletes the remote segments."),
+            tiered("local.retention.ms", -2, -2, "How long segments stay on disk when remote storage is on."),
+            tiered("local.retention.bytes", -2, -2, "How many bytes stay on disk when remote storage is on."),
+            tiered("remote.copy.lag.ms", 0, -1, "How old a segment must be before it is copied to remote storage."),
+            tiered("remote.copy.lag.bytes", -1, -1, "How many bytes must follow a segment before it is copied to remote storage."),
+            Setting.named("max.decompressed.message.bytes", INT, "2147483639")
+                    .notEffective("the limit is fixed at 256 MiB", "2147483639")
+                    .brokerName("max.decompressed.message.bytes")
+                    .saying("The largest decompressed size of a record batch."),
+            Setting.named("errors.deadletterqueue.group.enable", BOOLEAN, "false")
+                    .notEffective("there are no share groups", "false")
+                    .saying("Whether share groups may use the topic as a dead-letter queue."));
+
+    /** The settings that this process has warned of. One request can set them on thousands of topics. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
+    private InactiveTopicConfigs() {}
+
+    /** Kafka ignores these too while {@code remote.storage.enable} is false, so any valid value is accepted. */
+    private static Setting tiered(String name, long defaultValue, long min, String documentation) {
+        return Setting.named(name, LONG, Long.toString(defaultValue))
+                .taking(atLeast(min))
+                .notEffective(NO_TIERS)
+                .brokerName("log." + name)
+                .saying(documentation);
+    }
+
+    /**
+     * Returns the settings to store for a topic. Logs a warning for the first value of each setting that differs from its default.
+     *
+     * @param accepted in canonical form
+     */
+    public static Map<String, String> removeFrom(Map<String, String> accepted) {
+        Map<String, String> stored = new TreeMap<>(accepted);
+        for (Setting setting : ALL) {
+            String value = stored.remove(setting.name());
+            if (value != null && !value.equals(setting.defaultValue()) && WARNED.add(setting.name())) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Topic setting {0}={1} has no effect and is not stored: {2}",
+                        setting.name(),
+                        value,
+                        setting.missing());
+            }
+        }
+        return stored;
+    }
+}

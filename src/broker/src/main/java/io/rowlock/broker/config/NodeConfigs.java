@@ -1,0 +1,59 @@
+package io.rowlock.broker.config;
+
+import static io.rowlock.broker.config.SettingType.INT;
+import static io.rowlock.broker.config.SettingType.LIST;
+import static io.rowlock.broker.config.SettingType.STRING;
+
+import java.util.List;
+
+/**
+ * Kafka's names for a node's id, rack, listeners and log directory. DescribeConfigs reports them as read-only. They cannot be set under
+ * these names, because each has its own {@code rowlock.*} setting.
+ */
+public final class NodeConfigs {
+
+    public static final Setting NODE_ID = Setting.named("node.id", INT, null).saying("The node's id: rowlock.node-id.");
+
+    public static final Setting BROKER_ID = Setting.named("broker.id", INT, null).saying("The same as node.id.");
+
+    public static final Setting BROKER_RACK =
+            Setting.named("broker.rack", STRING, null).saying("The node's rack: rowlock.rack.");
+
+    public static final Setting LISTENERS =
+            Setting.named("listeners", LIST, null).saying("The addresses that the node binds: rowlock.listeners.");
+
+    public static final Setting ADVERTISED_LISTENERS = Setting.named("advertised.listeners", LIST, null)
+            .saying("The addresses that clients and other nodes connect to.");
+
+    public static final Setting LISTENER_SECURITY_PROTOCOL_MAP =
+            Setting.named("listener.security.protocol.map", STRING, null).saying("The protocol of each listener.");
+
+    public static final Setting INTER_BROKER_LISTENER_NAME = Setting.named("inter.broker.listener.name", STRING, null)
+            .saying("The listener that other nodes connect to.");
+
+    public static final Setting LOG_DIRS =
+            Setting.named("log.dirs", LIST, null).saying("The directory of the partition logs, in rowlock.data-dir.");
+
+    public static final Setting LOG_DIR = Setting.named("log.dir", LIST, null).saying("The same as log.dirs.");
+
+    private static final List<Setting> ALL = List.of(
+            NODE_ID,
+            BROKER_ID,
+            BROKER_RACK,
+            LISTENERS,
+            ADVERTISED_LISTENERS,
+            LISTENER_SECURITY_PROTOCOL_MAP,
+            INTER_BROKER_LISTENER_NAME,
+            LOG_DIRS,
+            LOG_DIR);
+
+    private NodeConfigs() {}
+
+    public static List<Setting> all() {
+        return ALL;
+    }
+
+    public static boolean contains(String name) {
+        return ALL.stream().anyMatch(setting -> setting.name().equals(name));
+    }
+}
