@@ -1,10 +1,10 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.api.configs.NodeDescription;
 import io.netty.util.internal.PlatformDependent;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.configs.LogLevels;
+import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.fetch.SessionSlots;
 import io.rowlock.broker.cluster.ClusterMetadata;
 import io.rowlock.broker.cluster.LeadershipStore;
@@ -175,7 +175,8 @@ public final class Broker {
         BrokerSettings settings = config.settings();
         this.liveSettings = new LiveSettings(settings, config.nodeId(), this::settingsChanged);
         this.upkeep = new PartitionUpkeep(config, ports, stores, standing, threads, directory, liveSettings);
-        this.description = new NodeDescription(config.nodeId(), upkeep.contents().path());
+        this.description =
+                new NodeDescription(config.nodeId(), upkeep.contents().path());
         this.groups = new GroupCoordinator(
                 config.nodeId(),
                 CoordinatorSettings.of(settings),

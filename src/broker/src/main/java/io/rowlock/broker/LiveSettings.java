@@ -1,10 +1,10 @@
 package io.rowlock.broker;
 
-import java.util.List;
 import io.rowlock.broker.cluster.MetadataDelta;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**

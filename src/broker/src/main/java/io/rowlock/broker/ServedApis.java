@@ -1,6 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.InitProducerIdHandler;
@@ -14,6 +13,7 @@ import io.rowlock.broker.api.configs.ConfigAlterer;
 import io.rowlock.broker.api.configs.DescribeConfigsHandler;
 import io.rowlock.broker.api.configs.IncrementalAlterConfigsHandler;
 import io.rowlock.broker.api.configs.ListConfigResourcesHandler;
+import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.fetch.FetchHandler;
 import io.rowlock.broker.api.fetch.ReplicaFetchHandler;
 import io.rowlock.broker.api.fetch.SessionSlots;
@@ -198,9 +198,7 @@ final class ServedApis {
     private void serveConfigs(NodeDescription node) {
         ConfigAlterer alterer = new ConfigAlterer(
                 stores.metadata(), image, this::applied, config.settings(), config.nodeId(), ports.logLevels());
-        forClients(
-                ApiKey.DESCRIBE_CONFIGS,
-                new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
+        forClients(ApiKey.DESCRIBE_CONFIGS, new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
         forClients(ApiKey.ALTER_CONFIGS, new AlterConfigsHandler(alterer));
         forClients(ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(alterer));
         forClients(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(image));

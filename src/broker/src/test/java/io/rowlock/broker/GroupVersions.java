@@ -128,7 +128,8 @@ final class GroupVersions {
         JoinGroupRequest tooLong = joining(group, "").setGroupInstanceId("i".repeat(1_001));
         assertRefused(version, join(version, tooLong), ErrorCode.INVALID_REQUEST, "");
 
-        JoinGroupResponse withNul = join(version, joining(group + "\0", "").setGroupInstanceId("a\0b").setProtocolType("type\0"));
+        JoinGroupResponse withNul = join(
+                version, joining(group + "\0", "").setGroupInstanceId("a\0b").setProtocolType("type\0"));
         assertThat(withNul.errorCode()).isZero();
         assertThat(withNul.memberId()).startsWith("a\0b-");
     }

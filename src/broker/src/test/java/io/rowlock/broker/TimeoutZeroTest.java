@@ -3,7 +3,11 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InMemoryMetadataStore;
+import io.rowlock.broker.partition.Durability;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
 import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.rowlock.protocol.message.CreatePartitionsResponse;
@@ -16,10 +20,6 @@ import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.testkit.wait.Wait;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.ports.SystemRandom;
-import io.rowlock.ports.SystemClock;
-import io.rowlock.broker.partition.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,17 +40,22 @@ class TimeoutZeroTest {
                 BrokerClient client = new BrokerClient(broker)) {
             CreateTopicsRequest create = new CreateTopicsRequest()
                     .setTimeoutMs(timeoutMs)
-                    .setTopics(List.of(new CreatableTopic().setName("t").setNumPartitions(1).setReplicationFactor((short) 1)));
+                    .setTopics(List.of(new CreatableTopic()
+                            .setName("t")
+                            .setNumPartitions(1)
+                            .setReplicationFactor((short) 1)));
             CreateTopicsResponse created = (CreateTopicsResponse) client.ask(ApiKey.CREATE_TOPICS, 7, create);
             awaitPartitions(client, created.topics().get(0).errorCode(), 1);
 
             CreatePartitionsRequest grow = new CreatePartitionsRequest()
                     .setTimeoutMs(timeoutMs)
-                    .setTopics(List.of(new CreatePartitionsTopic().setName("t").setCount(3).setAssignments(null)));
+                    .setTopics(List.of(
+                            new CreatePartitionsTopic().setName("t").setCount(3).setAssignments(null)));
             CreatePartitionsResponse grown = (CreatePartitionsResponse) client.ask(ApiKey.CREATE_PARTITIONS, 3, grow);
             awaitPartitions(client, grown.results().get(0).errorCode(), 3);
 
-            DeleteTopicsRequest delete = new DeleteTopicsRequest().setTimeoutMs(timeoutMs).setTopicNames(List.of("t"));
+            DeleteTopicsRequest delete =
+                    new DeleteTopicsRequest().setTimeoutMs(timeoutMs).setTopicNames(List.of("t"));
             DeleteTopicsResponse deleted = (DeleteTopicsResponse) client.ask(ApiKey.DELETE_TOPICS, 5, delete);
             awaitPartitions(client, deleted.responses().get(0).errorCode(), 0);
         }

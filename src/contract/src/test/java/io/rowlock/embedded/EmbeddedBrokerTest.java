@@ -1,16 +1,16 @@
 package io.rowlock.embedded;
 
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.Admin;
-import java.util.Objects;
-import java.util.List;
-import java.nio.file.Path;
 import static io.rowlock.embedded.StockClients.consume;
 import static io.rowlock.embedded.StockClients.produce;
 import static io.rowlock.embedded.StockClients.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own clients use a broker in their own process. */
@@ -44,7 +44,8 @@ class EmbeddedBrokerTest {
         ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "1");
         try (EmbeddedBroker broker = EmbeddedBroker.start();
                 Admin admin = StockClients.admin(broker)) {
-            Config config = Objects.requireNonNull(admin.describeConfigs(List.of(node)).all().get().get(node));
+            Config config = Objects.requireNonNull(
+                    admin.describeConfigs(List.of(node)).all().get().get(node));
             assertThat(config.get("node.id").value()).isEqualTo("1");
             assertThat(config.get("broker.rack").value()).isNull();
             assertThat(config.get("listeners").value()).endsWith(":" + broker.port());

@@ -1,33 +1,27 @@
 package io.rowlock.systemtest;
 
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.NodeConfigs;
-import io.rowlock.broker.config.BrokerConfigs;
-import java.util.stream.Stream;
-import java.util.Objects;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static java.util.stream.Collectors.toSet;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rowlock.broker.config.BrokerConfigs;
+import io.rowlock.broker.config.NodeConfigs;
+import io.rowlock.broker.config.Setting;
 import io.rowlock.node.config.NodeKey;
-import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * {@code docs/configuration.md} lists every setting, with the words of the node itself. After a change that it should follow:
@@ -77,7 +71,8 @@ class ConfigurationTest {
     private static String kafkaNames() {
         Map<String, Set<String>> byAdvice = new TreeMap<>();
         for (Setting setting : NodeConfigs.all()) {
-            String rejection = String.valueOf(catchThrowable(() -> BrokerConfigs.accept(setting.name(), "")).getMessage());
+            String rejection = String.valueOf(catchThrowable(() -> BrokerConfigs.accept(setting.name(), ""))
+                    .getMessage());
             String advice = rejection.substring(rejection.indexOf(MEANS_NOTHING) + MEANS_NOTHING.length());
             byAdvice.computeIfAbsent(advice, key -> new TreeSet<>()).add(setting.name());
         }
@@ -91,9 +86,12 @@ class ConfigurationTest {
         for (boolean anyValue : List.of(true, false)) {
             Map<String, Set<String>> byReason = new TreeMap<>();
             BrokerConfigs.all().stream()
-                    .filter(setting -> !setting.effective() && setting.workingValues().isEmpty() == anyValue)
-                    .forEach(setting -> byReason.computeIfAbsent(setting.missing(), key -> new TreeSet<>()).add(setting.name()));
-            byReason.forEach((reason, names) -> table.row(families(names), anyValue ? "any" : "the default", withCode(reason)));
+                    .filter(setting ->
+                            !setting.effective() && setting.workingValues().isEmpty() == anyValue)
+                    .forEach(setting -> byReason.computeIfAbsent(setting.missing(), key -> new TreeSet<>())
+                            .add(setting.name()));
+            byReason.forEach(
+                    (reason, names) -> table.row(families(names), anyValue ? "any" : "the default", withCode(reason)));
         }
         return table.toString();
     }
@@ -106,7 +104,10 @@ class ConfigurationTest {
         Set<String> all = Stream.concat(BrokerConfigs.all().stream(), NodeConfigs.all().stream())
                 .map(Setting::name)
                 .collect(toSet());
-        return names.stream().map(name -> "`" + family(name, names, all) + "`").distinct().collect(joining(", "));
+        return names.stream()
+                .map(name -> "`" + family(name, names, all) + "`")
+                .distinct()
+                .collect(joining(", "));
     }
 
     /** The shortest beginning that only names of the same answer have, if several do. */

@@ -38,7 +38,6 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.InvalidGroupIdException;
-import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterEach;
@@ -259,7 +258,11 @@ class GroupAdminTest {
     @Test
     void namesAndMetadataMayBeAnyText() {
         for (String odd : List.of(
-                "it's; DROP TABLE x --", "with space / and % _ \\", "\u00e9\u4e16\ud83d\ude80", "x".repeat(1_900), "nul \0")) {
+                "it's; DROP TABLE x --",
+                "with space / and % _ \\",
+                "\u00e9\u4e16\ud83d\ude80",
+                "x".repeat(1_900),
+                "nul \0")) {
             String group = odd + Clients.uniqueName("-odd");
             OffsetAndMetadata committed = new OffsetAndMetadata(5, "' \\ \" \ud83d\ude80 \t\n \0");
             alter(group, Map.of(first, committed));
@@ -278,7 +281,8 @@ class GroupAdminTest {
         Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(first, new OffsetAndMetadata(1));
         alter("x".repeat(2_000), offsets);
         for (String group : List.of("x".repeat(2_001), "\0".repeat(1_000))) {
-            assertThat(Clients.failure(admin.alterConsumerGroupOffsets(group, offsets).all()))
+            assertThat(Clients.failure(
+                            admin.alterConsumerGroupOffsets(group, offsets).all()))
                     .isInstanceOf(InvalidGroupIdException.class);
         }
     }

@@ -1,11 +1,9 @@
 package io.rowlock.systemtest;
 
-import io.rowlock.broker.config.NodeConfigs;
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.broker.config.NodeConfigs;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.util.ArrayList;
@@ -14,8 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -101,7 +101,8 @@ class KafkaSettingNamesTest {
             assertThat(defaults).containsKeys(names.keySet().toArray(String[]::new));
             assertThat(refusals(admin, topic, defaults).values()).containsOnly("");
             String copy = Clients.topic(server, "copied-settings", 1, defaults);
-            assertThat(values(admin, new ConfigResource(ConfigResource.Type.TOPIC, copy), entry -> true)).isEqualTo(defaults);
+            assertThat(values(admin, new ConfigResource(ConfigResource.Type.TOPIC, copy), entry -> true))
+                    .isEqualTo(defaults);
             assertThat(refusals(admin, topic, Map.of("nobody.knows.this", "1")).values())
                     .singleElement()
                     .asString()
@@ -117,8 +118,12 @@ class KafkaSettingNamesTest {
         try (Admin admin = Clients.admin(server)) {
             assertThat(CompatibilityTest.settings(admin, node.type(), node.name()))
                     .extracting(ConfigEntry::name)
-                    .containsAll(names.keySet().stream().filter(name -> !name.endsWith(".throttled.rate") && !name.equals(LOG_DIR_THROTTLE)).toList());
-            assertThat(refusals(admin, node, values(admin, node, entry -> !entry.isReadOnly())).values()).containsOnly("");
+                    .containsAll(names.keySet().stream()
+                            .filter(name -> !name.endsWith(".throttled.rate") && !name.equals(LOG_DIR_THROTTLE))
+                            .toList());
+            assertThat(refusals(admin, node, values(admin, node, entry -> !entry.isReadOnly()))
+                            .values())
+                    .containsOnly("");
             assertThat(refusals(admin, node, Map.of("nobody.knows.this", "1")).values())
                     .singleElement()
                     .asString()
@@ -128,7 +133,9 @@ class KafkaSettingNamesTest {
                             admin.describeConfigs(List.of(node)).values().get(node))
                     .entries()) {
                 String mode = names.get(entry.name());
-                if (mode != null && !NodeConfigs.contains(entry.name()) && entry.isReadOnly() != mode.equals("read-only")) {
+                if (mode != null
+                        && !NodeConfigs.contains(entry.name())
+                        && entry.isReadOnly() != mode.equals("read-only")) {
                     otherwise.add(entry.name() + " is " + mode + " in Kafka");
                 }
             }
@@ -139,11 +146,15 @@ class KafkaSettingNamesTest {
     @Test
     void aBrokerDescribesItsIdListenersAndLogDirectory(ServerProcess server) {
         try (Admin admin = Clients.admin(server)) {
-            Map<String, String> values = values(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"), entry -> true);
+            Map<String, String> values =
+                    values(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"), entry -> true);
             assertThat(values).containsEntry("node.id", "1").containsEntry("broker.id", "1");
             assertThat(values.get("listeners")).startsWith("CLIENT://").contains(":" + server.clientPort());
-            assertThat(values.get("advertised.listeners")).startsWith("CLIENT://").contains(":" + server.clientPort());
-            assertThat(Clients.get(admin.describeLogDirs(List.of(1)).descriptions().get(1)))
+            assertThat(values.get("advertised.listeners"))
+                    .startsWith("CLIENT://")
+                    .contains(":" + server.clientPort());
+            assertThat(Clients.get(
+                            admin.describeLogDirs(List.of(1)).descriptions().get(1)))
                     .containsOnlyKeys(values.get("log.dirs"));
         }
     }

@@ -38,12 +38,16 @@ class MirrorMakerTest {
             source.start();
             String topic = compactedTopic(source);
             Map<String, String> config = Map.of(
-                    "plugin.path", ProjectLayout.mirrorMakerPlugins().toString(),
-                    "offset.storage.file.filename", offsets.toString(),
-                    "key.converter", BYTES,
-                    "value.converter", BYTES);
-            try (ConnectWorker worker =
-                    ConnectWorker.standalone(target, "mirror", config, Map.of("mirror", connector(source, target, topic)))) {
+                    "plugin.path",
+                    ProjectLayout.mirrorMakerPlugins().toString(),
+                    "offset.storage.file.filename",
+                    offsets.toString(),
+                    "key.converter",
+                    BYTES,
+                    "value.converter",
+                    BYTES);
+            try (ConnectWorker worker = ConnectWorker.standalone(
+                    target, "mirror", config, Map.of("mirror", connector(source, target, topic)))) {
                 worker.start();
                 worker.awaitRunning("mirror");
                 assertMirrored(target, "source." + topic);
@@ -86,8 +90,13 @@ class MirrorMakerTest {
 
     private static void assertMirrored(ServerProcess target, String topic) {
         try (Admin admin = Clients.admin(target)) {
-            Wait.until(topic + " exists", () -> Clients.get(admin.listTopics().names()).contains(topic));
-            assertThat(Objects.requireNonNull(Clients.get(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic)).partitions())
+            Wait.until(
+                    topic + " exists",
+                    () -> Clients.get(admin.listTopics().names()).contains(topic));
+            assertThat(Objects.requireNonNull(Clients.get(
+                                            admin.describeTopics(List.of(topic)).allTopicNames())
+                                    .get(topic))
+                            .partitions())
                     .hasSize(PARTITIONS);
             assertThat(CompatibilityTest.settings(admin, ConfigResource.Type.TOPIC, topic))
                     .extracting(entry -> entry.name() + "=" + entry.value())
@@ -95,6 +104,8 @@ class MirrorMakerTest {
         }
         Wait.until(
                 "all records are mirrored",
-                () -> Clients.readAll(target, Clients.partitions(topic, PARTITIONS), Map.of()).size() == PARTITIONS);
+                () -> Clients.readAll(target, Clients.partitions(topic, PARTITIONS), Map.of())
+                                .size()
+                        == PARTITIONS);
     }
 }

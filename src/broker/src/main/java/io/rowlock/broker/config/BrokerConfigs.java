@@ -1,7 +1,5 @@
 package io.rowlock.broker.config;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import static io.rowlock.broker.config.Importance.HIGH;
 import static io.rowlock.broker.config.Importance.LOW;
 import static io.rowlock.broker.config.SettingType.BOOLEAN;
@@ -20,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Every broker setting of Kafka 4.4 except {@link NodeConfigs}: written under {@code rowlock.broker.} and Kafka's name. */

@@ -1,12 +1,12 @@
 package io.rowlock.broker.config;
 
-import java.util.Set;
 import io.rowlock.broker.config.Setting.BrokerName;
 import io.rowlock.broker.config.SettingValue.Candidate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class InactiveBrokerConfigs {
 
-    private record Definition(String name, SettingType type, @Nullable String defaultValue, boolean dynamic) {}
+    private record Definition(
+            String name, SettingType type, @Nullable String defaultValue, boolean dynamic) {}
 
     /** Name prefixes of the settings that accept any value. */
     private static final List<String> ANY_VALUE = List.of(
@@ -82,7 +83,9 @@ final class InactiveBrokerConfigs {
         String[] accepted = ANY_VALUE.stream().anyMatch(name::startsWith)
                 ? new String[0]
                 : new String[] {
-                    "", Objects.requireNonNullElse(defaultValue, ""), Objects.requireNonNullElse(kafka.defaultValue(), "")
+                    "",
+                    Objects.requireNonNullElse(defaultValue, ""),
+                    Objects.requireNonNullElse(kafka.defaultValue(), "")
                 };
         return Setting.named(name, kafka.type(), defaultValue)
                 .importance(Importance.LOW)
@@ -91,13 +94,17 @@ final class InactiveBrokerConfigs {
     }
 
     private static List<Definition> read() {
-        try (InputStream in = Objects.requireNonNull(InactiveBrokerConfigs.class.getResourceAsStream(RESOURCE), RESOURCE)) {
+        try (InputStream in =
+                Objects.requireNonNull(InactiveBrokerConfigs.class.getResourceAsStream(RESOURCE), RESOURCE)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.split("\t", -1))
                     .map(row -> new Definition(
-                            row[0], SettingType.valueOf(row[1]), row[2].equals("null") ? null : row[2], !row[3].equals("read-only")))
+                            row[0],
+                            SettingType.valueOf(row[1]),
+                            row[2].equals("null") ? null : row[2],
+                            !row[3].equals("read-only")))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the resource " + RESOURCE, e);

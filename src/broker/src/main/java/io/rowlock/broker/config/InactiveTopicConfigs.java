@@ -34,7 +34,11 @@ public final class InactiveTopicConfigs {
             tiered("local.retention.ms", -2, -2, "How long segments stay on disk when remote storage is on."),
             tiered("local.retention.bytes", -2, -2, "How many bytes stay on disk when remote storage is on."),
             tiered("remote.copy.lag.ms", 0, -1, "How old a segment must be before it is copied to remote storage."),
-            tiered("remote.copy.lag.bytes", -1, -1, "How many bytes must follow a segment before it is copied to remote storage."),
+            tiered(
+                    "remote.copy.lag.bytes",
+                    -1,
+                    -1,
+                    "How many bytes must follow a segment before it is copied to remote storage."),
             Setting.named("max.decompressed.message.bytes", INT, "2147483639")
                     .notEffective("the limit is fixed at 256 MiB", "2147483639")
                     .brokerName("max.decompressed.message.bytes")

@@ -56,14 +56,7 @@ final class KafkaNames {
     private static Map<String, String> brokerNames() {
         Map<String, String> reasons = new LinkedHashMap<>();
         ownNames(reasons);
-        each(
-                reasons,
-                NO_CONTROLLER,
-                "controller.",
-                "zookeeper.",
-                "metadata.",
-                "process.roles",
-                "unstable.");
+        each(reasons, NO_CONTROLLER, "controller.", "zookeeper.", "metadata.", "process.roles", "unstable.");
         each(reasons, "a node that stops always hands its partitions over first", "controlled.");
         each(reasons, NO_CONTROLLER, "initial.broker.registration.timeout.ms", "server.max.startup.time.ms");
         each(reasons, "the lease stands for it; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
@@ -81,13 +74,7 @@ final class KafkaNames {
                 "share.",
                 "errors.deadletterqueue.");
         each(reasons, OFFSETS_IN_SQL, "group.coordinator.", "offsets.topic.", "offsets.load.", "offsets.commit.");
-        each(
-                reasons,
-                NO_TIERS,
-                "remote.",
-                "rlmm.",
-                "rsm.",
-                "follower.fetch.last.tiered.offset.enable");
+        each(reasons, NO_TIERS, "remote.", "rlmm.", "rsm.", "follower.fetch.last.tiered.offset.enable");
         each(reasons, NO_QUOTAS, "quota.", "client.quota.", "replication.quota.", "alter.log.dirs.replication.");
         each(
                 reasons,
@@ -111,16 +98,8 @@ final class KafkaNames {
         each(reasons, "sockets are set up as the operating system has it", "socket.");
         each(reasons, "it sets the time limit of Kafka's own connections between brokers", "request.timeout.ms");
         each(reasons, "write queued.max.request.bytes, which bounds what requests cost", "queued.max.requests");
-        each(
-                reasons,
-                "a node has only one data directory",
-                "log.dir.",
-                "cordoned.log.dirs");
-        each(
-                reasons,
-                "checkpoints are written on a fixed schedule",
-                "log.flush.offset.",
-                "log.flush.start.offset.");
+        each(reasons, "a node has only one data directory", "log.dir.", "cordoned.log.dirs");
+        each(reasons, "checkpoints are written on a fixed schedule", "log.flush.offset.", "log.flush.start.offset.");
         each(
                 reasons,
                 "producers that expired are forgotten when others come",

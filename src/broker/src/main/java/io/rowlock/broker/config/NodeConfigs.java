@@ -14,7 +14,8 @@ public final class NodeConfigs {
 
     public static final Setting NODE_ID = Setting.named("node.id", INT, null).saying("The node's id: rowlock.node-id.");
 
-    public static final Setting BROKER_ID = Setting.named("broker.id", INT, null).saying("The same as node.id.");
+    public static final Setting BROKER_ID =
+            Setting.named("broker.id", INT, null).saying("The same as node.id.");
 
     public static final Setting BROKER_RACK =
             Setting.named("broker.rack", STRING, null).saying("The node's rack: rowlock.rack.");

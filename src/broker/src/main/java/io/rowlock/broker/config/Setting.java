@@ -51,7 +51,9 @@ public record Setting(
         }
         if (!workingValues.isEmpty() && !workingValues.contains(value)) {
             throw new InvalidSettingException(
-                    name, name + (sensitive ? "" : "=" + raw) + " is not supported by this version: " + missing + "; " + remedy());
+                    name,
+                    name + (sensitive ? "" : "=" + raw) + " is not supported by this version: " + missing + "; "
+                            + remedy());
         }
         return value;
     }

@@ -1,6 +1,5 @@
 package io.rowlock.broker.config;
 
-import java.util.stream.Stream;
 import static io.rowlock.broker.config.Importance.HIGH;
 import static io.rowlock.broker.config.Importance.LOW;
 import static io.rowlock.broker.config.SettingType.BOOLEAN;
@@ -24,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Every topic setting of Kafka 4.4. */
@@ -251,8 +251,8 @@ public final class TopicConfigs {
             LEADER_REPLICATION_THROTTLED_REPLICAS,
             FOLLOWER_REPLICATION_THROTTLED_REPLICAS);
 
-    private static final Map<String, Setting> ALL =
-            byName(Stream.concat(STORED.stream(), InactiveTopicConfigs.ALL.stream()).toList());
+    private static final Map<String, Setting> ALL = byName(
+            Stream.concat(STORED.stream(), InactiveTopicConfigs.ALL.stream()).toList());
 
     private TopicConfigs() {}
 

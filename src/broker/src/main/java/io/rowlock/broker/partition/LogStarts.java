@@ -62,7 +62,8 @@ public final class LogStarts {
      * @param followerTimeout ends the wait for followers with REQUEST_TIMED_OUT. It does not end the wait for the leader's own disk
      * @return whoever completes it himself, because his time is up, waits no more; the log begins there all the same
      */
-    public CompletableFuture<StartOutcome> deleteBefore(Partition partition, LogSnapshot log, long offset, CompletionStage<?> followerTimeout) {
+    public CompletableFuture<StartOutcome> deleteBefore(
+            Partition partition, LogSnapshot log, long offset, CompletionStage<?> followerTimeout) {
         CompletableFuture<StartOutcome> outcome = new CompletableFuture<>();
         CompletionStage<Void> here =
                 offset <= log.startOffset() ? CompletableFuture.completedFuture(null) : raise(partition, log, offset);

@@ -1,7 +1,5 @@
 package io.rowlock.broker.config;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,15 +8,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every setting that Kafka has is accepted at the values that ask for nothing unsupported. */
 class KafkaSettingsTest {
@@ -107,8 +104,10 @@ class KafkaSettingsTest {
     @Test
     void aTrailingNulIsTrimmedAsInKafkaAndAnyOtherIsRejected() {
         for (Setting setting : TopicConfigs.all()) {
-            assertThat(TopicConfigs.accept(setting.name(), setting.defaultValue() + "\0")).isEqualTo(setting.defaultValue());
-            assertThatThrownBy(() -> TopicConfigs.accept(setting.name(), "1\0x")).isInstanceOf(InvalidSettingException.class);
+            assertThat(TopicConfigs.accept(setting.name(), setting.defaultValue() + "\0"))
+                    .isEqualTo(setting.defaultValue());
+            assertThatThrownBy(() -> TopicConfigs.accept(setting.name(), "1\0x"))
+                    .isInstanceOf(InvalidSettingException.class);
         }
         for (Setting setting : BrokerConfigs.all()) {
             if (BrokerConfigs.isDynamic(setting.name())) {
@@ -120,7 +119,8 @@ class KafkaSettingsTest {
 
     @Test
     void tuningOfAMissingComponentIsAcceptedWithAWarning() {
-        BrokerSettings settings = BrokerSettings.of(Map.of("offsets.topic.replication.factor", "1", "num.io.threads", "8"));
+        BrokerSettings settings =
+                BrokerSettings.of(Map.of("offsets.topic.replication.factor", "1", "num.io.threads", "8"));
         assertThat(settings.ineffective())
                 .singleElement()
                 .asString()
@@ -150,7 +150,8 @@ class KafkaSettingsTest {
 
     @Test
     void everySettingWithoutEffectSaysWhy() {
-        assertThat(Stream.concat(TopicConfigs.all().stream(), BrokerConfigs.all().stream()).filter(setting -> !setting.effective()))
+        assertThat(Stream.concat(TopicConfigs.all().stream(), BrokerConfigs.all().stream())
+                        .filter(setting -> !setting.effective()))
                 .isNotEmpty()
                 .allSatisfy(setting -> assertThat(setting.missing()).isNotEmpty());
     }

@@ -457,14 +457,16 @@ public abstract class GroupStoreContract {
             int slot = GroupSlots.of(odd);
             OffsetKey key = new OffsetKey(odd, topic, 0);
             Wait.result(groups().commitOffsets(
-                    Map.of(slot, Objects.requireNonNull(held.get(slot))), List.of(new OffsetCommit(key, 2, -1, odd + "\0", null))));
+                            Map.of(slot, Objects.requireNonNull(held.get(slot))),
+                            List.of(new OffsetCommit(key, 2, -1, odd + "\0", null))));
             assertThat(Wait.result(groups().fetchOffsets(List.of(new OffsetQuery(odd, Set.of(topic))))))
                     .containsExactly(List.of(new CommittedOffset(topic, 0, 2, -1, odd + "\0")));
 
             Wait.result(groups().deleteOffsets(held, List.of(key)));
             assertThat(offsetsOf(odd)).isEmpty();
         }
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactlyInAnyOrderElementsOf(oddTexts());
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION)))
+                .containsExactlyInAnyOrderElementsOf(oddTexts());
     }
 
     @Test

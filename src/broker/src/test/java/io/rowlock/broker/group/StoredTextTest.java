@@ -20,7 +20,17 @@ class StoredTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "plain", "a\\0b", "\\", "\ufffd\uffff", "rowlock-escaped:", "rowlock-escaped:a#1", "rowlock-escaped:\\"})
+    @ValueSource(
+            strings = {
+                "",
+                "plain",
+                "a\\0b",
+                "\\",
+                "\ufffd\uffff",
+                "rowlock-escaped:",
+                "rowlock-escaped:a#1",
+                "rowlock-escaped:\\"
+            })
     void rowsOfThePreviousReleaseReadBackUnchanged(String stored) {
         assertThat(StoredText.decode(stored)).isEqualTo(stored);
         assertThat(StoredText.decodeGroupId(stored)).isEqualTo(stored);

@@ -1,7 +1,5 @@
 package io.rowlock.broker.partition;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestContext;
@@ -23,6 +21,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** DeleteRecords over partitions on a disk that fails and dies when told to. */
 class DeleteRecordsTest {

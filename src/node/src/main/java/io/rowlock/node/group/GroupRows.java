@@ -1,12 +1,12 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.StoredText;
 import io.rowlock.broker.group.Bytes;
 import io.rowlock.broker.group.GroupPhase;
 import io.rowlock.broker.group.GroupSlots;
 import io.rowlock.broker.group.GroupSnapshot;
 import io.rowlock.broker.group.JoinProtocol;
 import io.rowlock.broker.group.MemberSnapshot;
+import io.rowlock.broker.group.StoredText;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -127,7 +127,9 @@ final class GroupRows {
     }
 
     private static List<String> texts(Array stored) throws SQLException {
-        return Arrays.stream((String[]) stored.getArray()).map(StoredText::decode).toList();
+        return Arrays.stream((String[]) stored.getArray())
+                .map(StoredText::decode)
+                .toList();
     }
 
     static Set<Integer> delete(Connection connection, Map<Integer, Long> held, Collection<String> groupIds)

@@ -1,9 +1,9 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.StoredText;
 import io.rowlock.broker.group.KeptCommits;
 import io.rowlock.broker.group.OffsetCommit;
 import io.rowlock.broker.group.OffsetKey;
+import io.rowlock.broker.group.StoredText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

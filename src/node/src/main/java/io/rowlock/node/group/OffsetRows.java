@@ -1,10 +1,10 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.StoredText;
 import io.rowlock.broker.group.CommittedOffset;
 import io.rowlock.broker.group.GroupSlots;
 import io.rowlock.broker.group.OffsetKey;
 import io.rowlock.broker.group.OffsetQuery;
+import io.rowlock.broker.group.StoredText;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -141,7 +141,11 @@ final class OffsetRows {
 
     private static CommittedOffset offset(ResultSet row) throws SQLException {
         return new CommittedOffset(
-                row.getObject(2, UUID.class), row.getInt(3), row.getLong(4), row.getInt(5), StoredText.decode(row.getString(6)));
+                row.getObject(2, UUID.class),
+                row.getInt(3),
+                row.getLong(4),
+                row.getInt(5),
+                StoredText.decode(row.getString(6)));
     }
 
     static void expire(Connection connection, int slot, long epoch, Duration retention) throws SQLException {

@@ -43,8 +43,14 @@ final class EdgeCases {
         return List.of(
                 request(ApiKeys.PRODUCE, 9, produce),
                 fetch(12, TOPIC, timeoutMs),
-                request(ApiKeys.LIST_OFFSETS, 10, Map.of("replica_id", -1, "timeout_ms", timeoutMs, "topics", topic(List.of(latest)))),
-                request(ApiKeys.DELETE_RECORDS, 2, Map.of("timeout_ms", timeoutMs, "topics", topic(List.of(Map.of("offset", -1))))),
+                request(
+                        ApiKeys.LIST_OFFSETS,
+                        10,
+                        Map.of("replica_id", -1, "timeout_ms", timeoutMs, "topics", topic(List.of(latest)))),
+                request(
+                        ApiKeys.DELETE_RECORDS,
+                        2,
+                        Map.of("timeout_ms", timeoutMs, "topics", topic(List.of(Map.of("offset", -1))))),
                 request(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0, Map.of("timeout_ms", timeoutMs)));
     }
 
@@ -55,18 +61,43 @@ final class EdgeCases {
                 request(
                         ApiKeys.OFFSET_COMMIT,
                         8,
-                        Map.of("group_id", group, "generation_id_or_member_epoch", -1, "topics", topic(List.of(offset)))),
+                        Map.of(
+                                "group_id",
+                                group,
+                                "generation_id_or_member_epoch",
+                                -1,
+                                "topics",
+                                topic(List.of(offset)))),
                 request(ApiKeys.OFFSET_FETCH, 7, Map.of("group_id", group, "topics", asked)));
     }
 
     private static Request fetch(int version, Object name, int maxWaitMs) {
-        Map<String, Object> partition =
-                Map.of("current_leader_epoch", -1, "last_fetched_epoch", -1, "log_start_offset", -1, "partition_max_bytes", 1000);
+        Map<String, Object> partition = Map.of(
+                "current_leader_epoch",
+                -1,
+                "last_fetched_epoch",
+                -1,
+                "log_start_offset",
+                -1,
+                "partition_max_bytes",
+                1000);
         List<Object> topics = List.of(Map.of("topic", name, "partitions", List.of(partition)));
         return request(
                 ApiKeys.FETCH,
                 version,
-                Map.of("replica_id", -1, "session_epoch", -1, "max_wait_ms", maxWaitMs, "min_bytes", 1000, "max_bytes", 1000, "topics", topics));
+                Map.of(
+                        "replica_id",
+                        -1,
+                        "session_epoch",
+                        -1,
+                        "max_wait_ms",
+                        maxWaitMs,
+                        "min_bytes",
+                        1000,
+                        "max_bytes",
+                        1000,
+                        "topics",
+                        topics));
     }
 
     /** The second entry has no replicas, which cancels. */

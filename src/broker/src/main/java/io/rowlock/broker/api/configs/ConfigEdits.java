@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.cluster.ConfigChange;
 import io.rowlock.broker.cluster.ConfigChange.Decision;
 import io.rowlock.broker.cluster.ConfigChange.Decision.Become;
@@ -9,6 +8,7 @@ import io.rowlock.broker.cluster.ConfigResource;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingType;

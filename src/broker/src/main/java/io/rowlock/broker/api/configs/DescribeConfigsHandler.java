@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.configs;
 
-import java.util.Comparator;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
@@ -18,6 +17,7 @@ import io.rowlock.protocol.message.DescribeConfigsResponse;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +47,10 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
 
     /** @param settings in force */
     public DescribeConfigsHandler(
-            Supplier<MetadataImage> image, Supplier<BrokerSettings> settings, LogLevels logLevels, NodeDescription node) {
+            Supplier<MetadataImage> image,
+            Supplier<BrokerSettings> settings,
+            LogLevels logLevels,
+            NodeDescription node) {
         this.image = image;
         this.settings = settings;
         this.logLevels = logLevels;
@@ -115,7 +118,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         List<SettingValue> values = new ArrayList<>(settings.get().describe());
         values.addAll(node.values(image.get().node(self)));
         values.sort(Comparator.comparing(value -> value.setting().name()));
-        return described(values, value -> !BrokerConfigs.isDynamic(value.setting().name()), resource, request);
+        return described(
+                values, value -> !BrokerConfigs.isDynamic(value.setting().name()), resource, request);
     }
 
     private @Nullable DescribeConfigsResult checkNode(String name, String butReceived) {

@@ -65,7 +65,8 @@ public final class NodeDescription {
     /** The peer listener comes last, because some tools connect to the first one. */
     private <T> String perListener(Map<String, T> listeners, Function<T, String> suffix) {
         return listeners.entrySet().stream()
-                .sorted(Comparator.<Map.Entry<String, T>, Boolean>comparing(entry -> entry.getKey().equals(peerListener))
+                .sorted(Comparator.<Map.Entry<String, T>, Boolean>comparing(
+                                entry -> entry.getKey().equals(peerListener))
                         .thenComparing(Map.Entry::getKey))
                 .map(entry -> entry.getKey().toUpperCase(Locale.ROOT) + suffix.apply(entry.getValue()))
                 .collect(Collectors.joining(","));
@@ -82,6 +83,7 @@ public final class NodeDescription {
                 value,
                 value == null
                         ? List.of()
-                        : List.of(new SettingValue.Candidate(setting.name(), value, SettingSource.STATIC_BROKER_CONFIG)));
+                        : List.of(
+                                new SettingValue.Candidate(setting.name(), value, SettingSource.STATIC_BROKER_CONFIG)));
     }
 }

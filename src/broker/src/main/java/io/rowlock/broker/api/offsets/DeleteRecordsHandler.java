@@ -50,7 +50,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         Map<String, Map<Integer, CompletableFuture<StartOutcome>>> answers = new LinkedHashMap<>();
         offsets(request).forEach((topic, offsets) -> {
             Map<Integer, CompletableFuture<StartOutcome>> ofTopic = new LinkedHashMap<>();
-            offsets.forEach((partition, offset) -> ofTopic.put(partition, delete(topic, partition, offset, followerTimeout)));
+            offsets.forEach(
+                    (partition, offset) -> ofTopic.put(partition, delete(topic, partition, offset, followerTimeout)));
             answers.put(topic, ofTopic);
         });
         List<CompletableFuture<StartOutcome>> all = answers.values().stream()
@@ -83,7 +84,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         return offsets;
     }
 
-    private CompletableFuture<StartOutcome> delete(String topic, int index, long offset, CompletionStage<?> followerTimeout) {
+    private CompletableFuture<StartOutcome> delete(
+            String topic, int index, long offset, CompletionStage<?> followerTimeout) {
         Located located = partitions.find(topic, index);
         Partition partition = located.partition();
         if (partition == null) {

@@ -75,7 +75,8 @@ final class ReassignmentPlan {
         PartitionId id = new PartitionId(topic.id(), index);
         PartitionInfo partition = topic.partitions().get(index);
         Entry entry = new Entry(asked, id, partition.targetReplicas().size(), null, predict(replicas, partition));
-        applied.merge(id, entry, (earlier, later) -> later.predicted() == ReassignmentOutcome.ACCEPTED ? later : earlier);
+        applied.merge(
+                id, entry, (earlier, later) -> later.predicted() == ReassignmentOutcome.ACCEPTED ? later : earlier);
         return entry;
     }
 
@@ -95,7 +96,8 @@ final class ReassignmentPlan {
     /** What to ask the store for. */
     Map<PartitionId, Reassignment> wanted() {
         Map<PartitionId, Reassignment> wanted = new LinkedHashMap<>();
-        applied.forEach((id, entry) -> wanted.put(id, new Reassignment(entry.asked().replicas(), factorMayChange)));
+        applied.forEach(
+                (id, entry) -> wanted.put(id, new Reassignment(entry.asked().replicas(), factorMayChange)));
         return wanted;
     }
 

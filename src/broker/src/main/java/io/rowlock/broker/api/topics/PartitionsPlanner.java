@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.api.topics.TopicDecision.Refuse;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.NewPartitions;
+import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
@@ -72,8 +72,11 @@ final class PartitionsPlanner {
     private PartitionsDecision placed(TopicInfo topic, int additional) {
         int replicationFactor = replicationFactor(topic);
         Refuse refusal = placement.checkReplicationFactor(replicationFactor);
-        List<List<Integer>> existing = topic.partitions().stream().map(PartitionInfo::targetReplicas).toList();
-        return refusal != null ? refusal : add(topic, placement.spread(existing, additional, replicationFactor, random));
+        List<List<Integer>> existing =
+                topic.partitions().stream().map(PartitionInfo::targetReplicas).toList();
+        return refusal != null
+                ? refusal
+                : add(topic, placement.spread(existing, additional, replicationFactor, random));
     }
 
     private PartitionsDecision assigned(TopicInfo topic, int additional, List<List<Integer>> replicas) {

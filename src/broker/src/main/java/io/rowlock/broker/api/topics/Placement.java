@@ -55,7 +55,8 @@ public final class Placement {
     }
 
     /** As {@link #spread(int, int, RandomSource)}, for a topic that has partitions with the {@code existing} replicas. */
-    List<List<Integer>> spread(List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
+    List<List<Integer>> spread(
+            List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
         Spread over = spread;
         if (over == null) {
             over = new Spread(active, random);

@@ -1,12 +1,12 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Refuse;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.TopicSettings;
@@ -177,6 +177,7 @@ final class TopicPlanner {
     }
 
     private Create create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
-        return new Create(new NewTopic(random.uuid(), name, TopicNames.isInternal(name), replicas, InactiveTopicConfigs.removeFrom(configs)));
+        return new Create(new NewTopic(
+                random.uuid(), name, TopicNames.isInternal(name), replicas, InactiveTopicConfigs.removeFrom(configs)));
     }
 }

@@ -89,7 +89,12 @@ class AlterConfigsTest {
     @Test
     void topicSettingsOfMissingFeaturesAreAcceptedButNotStored() {
         create(Map.of());
-        assertThat(change(TOPIC, "t", op(SET, "remote.storage.enable", "false"), op(SET, "local.retention.ms", "5"), op(SET, "retention.bytes", "-2")))
+        assertThat(change(
+                        TOPIC,
+                        "t",
+                        op(SET, "remote.storage.enable", "false"),
+                        op(SET, "local.retention.ms", "5"),
+                        op(SET, "retention.bytes", "-2")))
                 .isEqualTo("NONE");
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.bytes", "-1"));
     }

@@ -1,13 +1,12 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.Endpoint;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import io.rowlock.broker.api.TestCluster;
+import io.rowlock.broker.cluster.Endpoint;
+import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.NodeState;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,20 +147,26 @@ class DescribeConfigsHandlerTest {
                 .extracting(DescribeConfigsResourceResult::name)
                 .contains("log.retention.check.interval.ms")
                 .doesNotHaveDuplicates();
-        assertThat(config(result, "num.recovery.threads.per.data.dir").documentation()).contains("Has no effect");
-        assertThat(config(result, "group.coordinator.rebalance.protocols").value()).isEqualTo("classic");
+        assertThat(config(result, "num.recovery.threads.per.data.dir").documentation())
+                .contains("Has no effect");
+        assertThat(config(result, "group.coordinator.rebalance.protocols").value())
+                .isEqualTo("classic");
         assertThat(config(result, "ssl.key.password").isSensitive()).isTrue();
     }
 
     @Test
     void aThrottleRateIsListedOnlyWhileItIsSet() {
         String leader = "leader.replication.throttled.rate";
-        assertThat(describe(resource(BROKER, "1")).configs()).noneMatch(config -> config.name().contains("throttled"));
+        assertThat(describe(resource(BROKER, "1")).configs())
+                .noneMatch(config -> config.name().contains("throttled"));
 
         overrides = BrokerOverrides.NONE.withNode(1, Map.of(leader, "100"));
         assertThat(describe(resource(BROKER, "1")).configs())
                 .filteredOn(config -> config.name().contains("throttled"))
-                .extracting(DescribeConfigsResourceResult::name, DescribeConfigsResourceResult::value, DescribeConfigsResourceResult::configSource)
+                .extracting(
+                        DescribeConfigsResourceResult::name,
+                        DescribeConfigsResourceResult::value,
+                        DescribeConfigsResourceResult::configSource)
                 .containsExactly(tuple(leader, "100", (byte) 2));
     }
 
@@ -169,7 +175,10 @@ class DescribeConfigsHandlerTest {
         node.addPeerListener("a-peer", "::1", 9093);
         node.addClientListener("client", "0.0.0.0", 9092);
         Map<String, Endpoint> endpoints = Map.of(
-                "a-peer", new Endpoint("::1", 9093, "PLAINTEXT"), "client", new Endpoint("example", 19092, "PLAINTEXT"));
+                "a-peer",
+                new Endpoint("::1", 9093, "PLAINTEXT"),
+                "client",
+                new Endpoint("example", 19092, "PLAINTEXT"));
 
         assertThat(node.values(new NodeInfo(1, 1, new UUID(1, 1), "east", endpoints, NodeState.ACTIVE)))
                 .extracting(value -> value.setting().name() + "=" + value.value())

@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.replicas;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestCluster;
@@ -21,6 +20,7 @@ import io.rowlock.protocol.message.ListPartitionReassignmentsResponse.OngoingTop
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,9 +86,17 @@ class ReassignmentHandlersTest {
                 .setAllowReplicationFactorChange(false)
                 .setTopics(List.of(new ReassignableTopic().setName("orders").setPartitions(entries)));
 
-        assertThat(cluster.connection(1).answer(handler, request).responses().get(0).partitions())
+        assertThat(cluster.connection(1)
+                        .answer(handler, request)
+                        .responses()
+                        .get(0)
+                        .partitions())
                 .extracting(partition -> ErrorCode.forCode(partition.errorCode()))
-                .containsExactly(ErrorCode.NONE, ErrorCode.NONE, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, ErrorCode.INVALID_REPLICATION_FACTOR);
+                .containsExactly(
+                        ErrorCode.NONE,
+                        ErrorCode.NONE,
+                        ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
+                        ErrorCode.INVALID_REPLICATION_FACTOR);
         assertThat(cluster.topic("orders").partitions().get(0).targetReplicas()).containsExactly(2);
     }
 

@@ -126,7 +126,10 @@ class SpreadTest {
 
     @Test
     void replicaCountsOfANewTopicDifferByAtMostOneOnEqualRacks() {
-        equalRacks().forEach(each -> assertThat(replicaSkew(each.nodes(), each.placed())).as("%s", each).isLessThanOrEqualTo(1));
+        equalRacks()
+                .forEach(each -> assertThat(replicaSkew(each.nodes(), each.placed()))
+                        .as("%s", each)
+                        .isLessThanOrEqualTo(1));
     }
 
     @Test
@@ -195,12 +198,15 @@ class SpreadTest {
     }
 
     private static int replicaSkew(List<NodeInfo> nodes, List<List<Integer>> partitions) {
-        IntSummaryStatistics counts = counts(nodes, partitions.stream().flatMap(List::stream).toList());
+        IntSummaryStatistics counts =
+                counts(nodes, partitions.stream().flatMap(List::stream).toList());
         return counts.getMax() - counts.getMin();
     }
 
     private static int leaderSkew(List<NodeInfo> nodes, List<List<Integer>> partitions) {
-        return replicaSkew(nodes, partitions.stream().map(replicas -> replicas.subList(0, 1)).toList());
+        return replicaSkew(
+                nodes,
+                partitions.stream().map(replicas -> replicas.subList(0, 1)).toList());
     }
 
     @Test
