@@ -1,6 +1,5 @@
 package io.rowlock.systemtest.differential;
 
-import static io.rowlock.systemtest.differential.KnownDifferences.create;
 import static io.rowlock.systemtest.differential.KnownDifferences.describe;
 import static io.rowlock.systemtest.differential.KnownDifferences.produce;
 import static io.rowlock.systemtest.differential.KnownDifferences.request;
@@ -20,9 +19,9 @@ final class EdgeCases {
 
     static List<Request> sequence() {
         List<Request> sequence = new ArrayList<>(List.of(
-                create("t0", false, "retention.ms", "-1"),
-                create("t1", true, "remote.storage.enable", "true"),
-                create("t1", true, "local.retention.ms", "-3"),
+                KnownDifferences.create("t0", false, "retention.ms", "-1"),
+                KnownDifferences.create("t1", true, "remote.storage.enable", "true"),
+                KnownDifferences.create("t1", true, "local.retention.ms", "-3"),
                 describe(Map.of("resource_type", 2, "resource_name", TOPIC)),
                 fetch(4, "", 0),
                 fetch(12, "", 0),
