@@ -12,6 +12,7 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,11 +121,18 @@ public final class Partitions {
         long registration = self == null ? UNREGISTERED : self.brokerEpoch();
         Collection<TopicInfo> touched = delta.brokerOverrides() == null ? delta.topics() : next.topics();
         // A whole image may be of a store that was restored to an older state: what this node holds may be needed yet.
-        touched.forEach(topic -> {
+        knownFirst(touched, previous).forEach(topic -> {
             TopicInfo before = delta.brokerOverrides() == null ? previous.topic(topic.id()) : null;
             changes.addAll(assignIfUnderstood(before, topic, registration, delta.complete()));
         });
         settling = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new));
+    }
+
+    /** Orders known topics before new ones, so that an election does not wait for thousands of topics in the same delta. */
+    private static List<TopicInfo> knownFirst(Collection<TopicInfo> topics, MetadataImage previous) {
+        return topics.stream()
+                .sorted(Comparator.comparing(topic -> previous.topic(topic.id()) == null))
+                .toList();
     }
 
     /** Completes when everything applied so far is served or gone; never fails, since a failure takes a partition offline. */

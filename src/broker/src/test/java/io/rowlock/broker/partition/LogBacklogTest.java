@@ -79,6 +79,17 @@ class LogBacklogTest {
     }
 
     @Test
+    void anElectionIsAppliedBeforeTheNewTopicsOfTheSameChange() {
+        Partition partition = sim.assign(SMALL);
+        sim.logPool = pool::add;
+        TopicInfo[] all = Arrays.copyOf(many, MANY + 1);
+        all[MANY] = topic("small", 1, 1);
+        sim.announce(all);
+        sim.owner.runOne();
+        assertThat(partition.view().leaderEpoch()).isEqualTo(1);
+    }
+
+    @Test
     void theBacklogStaysOutOfThePoolAndDrains() {
         sim.logPool = pool::add;
         sim.assign(SMALL);
