@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeenHistory implements HistoryWitness {
 
-    /** To be deleted by an operator who wants the node to forget what it saw. */
     public static final String FILE = "metadata-seen";
 
     private static final System.Logger LOG = System.getLogger(SeenHistory.class.getName());
+
+    /** The first release drops this key when it rewrites the file, which shows that it ran on the directory. */
+    private static final String SNAPSHOT_MAINTAINED = "snapshot.maintained";
 
     private final Disk disk;
     private final Path file;
@@ -32,13 +34,18 @@ public final class SeenHistory implements HistoryWitness {
     /** As the file has them. */
     private volatile Set<Integer> noted;
 
+    private final boolean wasSnapshotMaintained;
+    /** Guarded by this. */
+    private boolean snapshotMaintained;
+
     private volatile Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
-    private SeenHistory(Disk disk, Path file, @Nullable HistoryMark latest, Set<Integer> noted) {
+    private SeenHistory(Disk disk, Path file, @Nullable HistoryMark latest, Set<Integer> noted, boolean wasSnapshotMaintained) {
         this.disk = disk;
         this.file = file;
         this.latest = latest;
         this.noted = noted;
+        this.wasSnapshotMaintained = wasSnapshotMaintained;
     }
 
     /** Reads what earlier processes have seen. {@code directory} is the data directory, locked by this one. */
@@ -47,9 +54,9 @@ public final class SeenHistory implements HistoryWitness {
         try {
             Properties values = new Properties();
             values.load(new StringReader(new String(disk.readAll(file), StandardCharsets.UTF_8)));
-            return new SeenHistory(disk, file, mark(values), nodes(values));
+            return new SeenHistory(disk, file, mark(values), nodes(values), Boolean.parseBoolean(values.getProperty(SNAPSHOT_MAINTAINED)));
         } catch (NoSuchFileException missing) {
-            return new SeenHistory(disk, file, null, Set.of());
+            return new SeenHistory(disk, file, null, Set.of(), false);
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged: delete it if PostgreSQL was not restored to an older state", e);
         }
@@ -70,10 +77,10 @@ public final class SeenHistory implements HistoryWitness {
                 .collect(Collectors.toSet());
     }
 
-    private static String format(HistoryMark mark, Set<Integer> nodes) {
+    private String format(HistoryMark mark, Set<Integer> nodes) {
         String ids = nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return "version=1\ncluster.id=" + mark.clusterId() + "\nhistory=" + mark.history() + "\nmetadata.version="
-                + mark.version() + "\nchange=" + mark.change() + "\nnodes=" + ids + "\n";
+                + mark.version() + "\nchange=" + mark.change() + "\nnodes=" + ids + "\n" + SNAPSHOT_MAINTAINED + "=" + snapshotMaintained + "\n";
     }
 
     /** From now on {@link #image} is what {@code followed} gives. */
@@ -109,6 +116,25 @@ public final class SeenHistory implements HistoryWitness {
         if (before != null && mark.version() <= before.version()) {
             return;
         }
+        write(mark);
+    }
+
+    /** Whether the process that last wrote the file also kept the directory's metadata snapshot up to date. */
+    public boolean wasSnapshotMaintained() {
+        return wasSnapshotMaintained;
+    }
+
+    /** Records whether this process's latest attempt to write the metadata snapshot succeeded. */
+    public synchronized void noteSnapshotMaintained(boolean maintained) {
+        HistoryMark mark = latest;
+        boolean changed = snapshotMaintained != maintained;
+        snapshotMaintained = maintained;
+        if (changed && mark != null) {
+            write(mark);
+        }
+    }
+
+    private void write(HistoryMark mark) {
         Set<Integer> nodes = nodes();
         try {
             disk.replace(file, format(mark, nodes).getBytes(StandardCharsets.UTF_8));

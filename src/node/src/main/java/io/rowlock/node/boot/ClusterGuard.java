@@ -1,6 +1,7 @@
 package io.rowlock.node.boot;
 
 import io.rowlock.broker.cluster.HistoryMark;
+import io.rowlock.log.DirectoryOwner;
 import io.rowlock.log.LogFormats;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.postgres.EmbeddedPostgres;
@@ -22,9 +23,9 @@ record ClusterGuard(Path directory, @Nullable String clusterId, boolean used) im
 
     /** @param seen the newest metadata version that the directory has recorded */
     static ClusterGuard of(Disk disk, Path directory, @Nullable HistoryMark seen) throws IOException {
-        return seen == null
-                ? new ClusterGuard(directory, null, holdsPartitions(disk, directory))
-                : new ClusterGuard(directory, seen.clusterId(), true);
+        DirectoryOwner owner = DirectoryOwner.read(disk, directory);
+        String clusterId = seen != null ? seen.clusterId() : owner != null ? owner.clusterId() : null;
+        return new ClusterGuard(directory, clusterId, clusterId != null || holdsPartitions(disk, directory));
     }
 
     private static boolean holdsPartitions(Disk disk, Path directory) throws IOException {
@@ -51,6 +52,12 @@ record ClusterGuard(Path directory, @Nullable String clusterId, boolean used) im
     }
 
     void check(DatabaseContents database) {
+        if (database.rebuilding()) {
+            throw new StartupException(
+                    ExitCode.DATABASE,
+                    "A rebuild of the database is incomplete: run the command 'rebuild' on each remaining node, and"
+                            + " then start the nodes.");
+        }
         String found = database.clusterId();
         if (!used || (found != null && found.equals(clusterId))) {
             return;

@@ -5,6 +5,10 @@ import io.rowlock.node.config.DatabaseUrl;
 import io.rowlock.node.database.DatabaseCheck;
 import io.rowlock.node.database.DatabaseProblem;
 import io.rowlock.node.database.Pools;
+import io.rowlock.node.config.NodeSettings;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.Scheduler;
+import java.util.Objects;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.flywaydb.core.api.FlywayException;
@@ -42,6 +46,20 @@ final class DatabaseStep implements Step {
         this.migration = migration;
     }
 
+    /** The step for a node's settings. */
+    static DatabaseStep of(
+            NodeSettings settings,
+            @Nullable EmbeddedPostgresStep embedded,
+            Clock clock,
+            Scheduler scheduler,
+            Pools pools,
+            SchemaMigration migration) {
+        Duration limit = embedded == null ? settings.databaseStartTimeout() : EmbeddedPostgresStep.PATIENCE;
+        String url = Objects.requireNonNullElse(
+                settings.databaseUrl(), System.getProperty("quarkus.datasource.jdbc.url", ""));
+        return new DatabaseStep(new Patience(clock, scheduler, limit), embedded, url, pools, migration);
+    }
+
     @Override
     public String name() {
         return "database";
@@ -49,9 +67,6 @@ final class DatabaseStep implements Step {
 
     @Override
     public void start() throws InterruptedException {
-        if (embedded != null) {
-            embedded.awaitReady();
-        }
         if (connect()) {
             migrate();
         }
@@ -66,7 +81,10 @@ final class DatabaseStep implements Step {
     }
 
     /** Returns false if it was given up. */
-    private boolean connect() throws InterruptedException {
+    boolean connect() throws InterruptedException {
+        if (embedded != null) {
+            embedded.awaitReady();
+        }
         patience.begin();
         do {
             try {
@@ -82,7 +100,7 @@ final class DatabaseStep implements Step {
         return false;
     }
 
-    private void migrate() throws InterruptedException {
+    void migrate() throws InterruptedException {
         boolean waits = false;
         do {
             try {
@@ -116,7 +134,7 @@ final class DatabaseStep implements Step {
                 e);
     }
 
-    private StartupException unusable(DatabaseProblem problem) {
+    StartupException unusable(DatabaseProblem problem) {
         String message = embedded == null
                 ? "PostgreSQL at " + DatabaseUrl.withoutSecrets(url) + " cannot be used: " + problem.getMessage() + " "
                         + problem.advice()

@@ -38,12 +38,7 @@ record Launch(
                 .map(Instant::toEpochMilli)
                 .orElseGet(clock::wallMillis);
         Failover.shortenDnsCache();
-        NodeConfigReader.Result config;
-        try {
-            config = NodeConfigReader.read();
-        } catch (InvalidConfigException e) {
-            throw new StartupException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()), e);
-        }
+        NodeConfigReader.Result config = readConfig();
         NodeSettings settings = config.settings();
         LogEnvironment environment =
                 new LogEnvironment(new RealDisk(), clock, new SystemRandom(), new OpenFiles(settings.openFiles()));
@@ -61,5 +56,13 @@ record Launch(
             steps.start(embedded);
         }
         return new Launch(begunAtMillis, settings, config.warnings(), environment, steps, directory, guard, embedded);
+    }
+
+    static NodeConfigReader.Result readConfig() {
+        try {
+            return NodeConfigReader.read();
+        } catch (InvalidConfigException e) {
+            throw new StartupException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()), e);
+        }
     }
 }

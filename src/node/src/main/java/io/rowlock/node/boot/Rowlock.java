@@ -26,7 +26,7 @@ public final class Rowlock {
         if (!SettingArguments.areSettings(List.of(args))) {
             PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
             PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
-            System.exit(RowlockCommand.execute(out, err, Rowlock::report, args));
+            System.exit(RowlockCommand.execute(out, err, Rowlock::report, List.of(new RebuildCommand()), args));
         }
         try {
             SettingArguments.apply(List.of(args));
@@ -43,9 +43,17 @@ public final class Rowlock {
         return Objects.requireNonNull(launch, "the node was not started by its main method");
     }
 
+    /** Stops the node, if this process runs one and not a command. */
+    static void stopNode() {
+        Launch node = launch;
+        if (node != null) {
+            node.steps().stop();
+        }
+    }
+
     private static void ended(Integer code, @Nullable Throwable failure) {
         int exitCode = failure == null ? code : report(failure);
-        launched().steps().stop();
+        stopNode();
         System.exit(exitCode);
     }
 

@@ -83,8 +83,8 @@ public class RowlockApplication implements QuarkusApplication {
     }
 
     /** SIGTERM comes here on a thread of its own, possibly in the middle of the start. */
-    void stop(@Observes ShutdownEvent event) {
-        launch.steps().stop();
+    static void stop(@Observes ShutdownEvent event) {
+        Rowlock.stopNode();
     }
 
     private List<Step> steps() {
@@ -104,16 +104,10 @@ public class RowlockApplication implements QuarkusApplication {
         seen.follow(metadata::image);
         store.heed(seen);
         List<Step> steps = new ArrayList<>();
-        steps.add(new DatabaseStep(
-                new Patience(
-                        clock,
-                        scheduler,
-                        launch.embedded() == null ? settings.databaseStartTimeout() : EmbeddedPostgresStep.PATIENCE),
-                launch.embedded(),
-                databaseUrl(),
-                pools,
+        steps.add(DatabaseStep.of(settings, launch.embedded(), clock, scheduler, pools,
                 new SchemaMigration(dataSource, flyway, launch.guard())));
         steps.add(membership);
+        steps.add(new SnapshotStep(metadata, launch.directory().directory(), seen, scheduler));
         steps.add(new MetadataStep(
                 metadata,
                 new ChangeAnnouncements(announcementSource, failover, scheduler, metadata),
@@ -135,11 +129,6 @@ public class RowlockApplication implements QuarkusApplication {
         steps.add(new LeaseReminderStep(scheduler, membership.membership()));
         steps.add(new ReadyStep(membership.membership()));
         return steps;
-    }
-
-    private String databaseUrl() {
-        String url = launch.settings().databaseUrl();
-        return url == null ? System.getProperty("quarkus.datasource.jdbc.url", "") : url;
     }
 
     /** Says so, in the log and to the health checks. */

@@ -80,10 +80,12 @@ public final class RowlockCommand implements Callable<Integer> {
      * Runs a command line that has more than settings, and returns the exit code.
      *
      * @param report prints the failure of a command and returns its exit code
+     * @param commands further commands, from packages that depend on this one
      */
-    public static int execute(PrintWriter out, PrintWriter err, ToIntFunction<Throwable> report, String... arguments) {
-        CommandLine line = new CommandLine(new RowlockCommand())
-                .setOut(out)
+    public static int execute(PrintWriter out, PrintWriter err, ToIntFunction<Throwable> report, List<Object> commands, String... arguments) {
+        CommandLine line = new CommandLine(new RowlockCommand());
+        commands.forEach(line::addSubcommand);
+        line.setOut(out)
                 .setErr(err)
                 .setExpandAtFiles(false)
                 .setOverwrittenOptionsAllowed(true)

@@ -12,14 +12,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusterId null if the database holds no cluster
  * @param runningNodes ids of the nodes whose lease has not expired
+ * @param rebuilding whether a rebuild has begun, and waits for more data directories
  */
-public record DatabaseContents(@Nullable String clusterId, long topics, List<Integer> runningNodes) {
+public record DatabaseContents(@Nullable String clusterId, long topics, List<Integer> runningNodes, boolean rebuilding) {
+
+    /** Exists only while a rebuild is incomplete. */
+    public static final String REBUILD_TABLE = "rowlock.rebuild_directory";
 
     /** The safe cures for a database that lacks the cluster of a data directory. None of them deletes records. */
     public static final String CURES = "check quarkus.datasource.jdbc.url, restore the database from a backup, or stop"
             + " the nodes and rebuild it from their data directories (start with 'rebuild --dry-run').";
 
-    private static final DatabaseContents EMPTY = new DatabaseContents(null, 0, List.of());
+    private static final DatabaseContents EMPTY = new DatabaseContents(null, 0, List.of(), false);
 
     private static final String HAS_SCHEMA = "SELECT 1 WHERE to_regclass('rowlock.cluster') IS NOT NULL";
 
@@ -27,9 +31,10 @@ public record DatabaseContents(@Nullable String clusterId, long topics, List<Int
             SELECT
                 cluster_id,
                 (SELECT count(*) FROM rowlock.topic),
-                ARRAY(SELECT node_id FROM rowlock.node_lease WHERE lease_until > clock_timestamp() ORDER BY node_id)
+                ARRAY(SELECT node_id FROM rowlock.node_lease WHERE lease_until > clock_timestamp() ORDER BY node_id),
+                EXISTS (SELECT 1 FROM pg_tables WHERE schemaname || '.' || tablename = '%s')
             FROM rowlock.cluster
-            """;
+            """.formatted(REBUILD_TABLE);
 
     /** Writes nothing. */
     public static DatabaseContents read(Connection connection) throws SQLException {
@@ -42,7 +47,7 @@ public record DatabaseContents(@Nullable String clusterId, long topics, List<Int
             try (ResultSet row = statement.executeQuery(SUMMARY)) {
                 return row.next()
                         ? new DatabaseContents(row.getString(1), row.getLong(2), List.of((Integer[])
-                                row.getArray(3).getArray()))
+                                row.getArray(3).getArray()), row.getBoolean(4))
                         : EMPTY;
             }
         }

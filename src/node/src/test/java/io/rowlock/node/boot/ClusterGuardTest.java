@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rowlock.broker.cluster.HistoryMark;
+import io.rowlock.log.DirectoryOwner;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.ports.RealDisk;
 import java.io.IOException;
@@ -26,7 +27,7 @@ class ClusterGuardTest {
     Path directory;
 
     private static DatabaseContents database(@Nullable String clusterId, int topics) {
-        return new DatabaseContents(clusterId, topics, List.of());
+        return new DatabaseContents(clusterId, topics, List.of(), false);
     }
 
     private ClusterGuard guard(@Nullable HistoryMark seen) throws IOException {
@@ -82,5 +83,20 @@ class ClusterGuardTest {
         assertRejected(() -> guard.check(EMPTY), "holds partitions", "is empty");
         assertRejected(() -> guard.check(database("fresh", 0)), "holds partitions", "has no topics");
         assertThatCode(() -> guard.check(database("ours", 3))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theOwnerFileNamesTheClusterIfNoVersionIsRecorded() throws IOException {
+        new DirectoryOwner("ours", 1, new UUID(3, 3)).store(new RealDisk(), directory);
+        ClusterGuard guard = guard(null);
+        assertRejected(() -> guard.check(EMPTY), "cluster ours", "is empty");
+    }
+
+    @Test
+    void noNodeStartsDuringARebuild() throws IOException {
+        DatabaseContents rebuilding = new DatabaseContents("fresh", 0, List.of(), true);
+        for (ClusterGuard guard : List.of(guard(null), guard(MEMBER))) {
+            assertRejected(() -> guard.check(rebuilding), "rebuild of the database is incomplete");
+        }
     }
 }

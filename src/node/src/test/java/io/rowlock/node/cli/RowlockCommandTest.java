@@ -26,6 +26,7 @@ class RowlockCommandTest {
                 failure -> {
                     throw new AssertionError(failure);
                 },
+                List.of(),
                 arguments);
     }
 

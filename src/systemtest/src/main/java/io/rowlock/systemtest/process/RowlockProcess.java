@@ -77,6 +77,13 @@ public final class RowlockProcess extends ServerProcess {
         return command;
     }
 
+    /** Runs a command such as {@code rebuild} to its end, with this node's settings. */
+    public CommandResult run(String... arguments) {
+        List<String> command = new ArrayList<>(command());
+        command.addAll(List.of(arguments));
+        return CommandResult.of(command, "");
+    }
+
     @Override
     public int clientPort() {
         return Integer.parseInt(setting("rowlock.listeners.client.port"));

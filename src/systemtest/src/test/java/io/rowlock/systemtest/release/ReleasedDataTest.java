@@ -48,6 +48,32 @@ class ReleasedDataTest {
         }
     }
 
+    /** The release stored no settings in its directory, so the topics must retain all records. */
+    @Test
+    @LongTier
+    void anEmptyDatabaseIsRebuiltFromTheDataDirectory() throws Exception {
+        try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("rebuilt-database"));
+                RowlockProcess node = nodeOn(postgres)) {
+            unzip("node-data.zip", node.dataDirectory());
+            assertThat(node.run("rebuild").expectSuccess().out())
+                    .contains("orders: its settings", "The database is rebuilt");
+            node.start();
+            List<String> contents = BrokerContents.read(node.bootstrap());
+            assertThat(topicsAndRecords(contents)).isEqualTo(topicsAndRecords(Release.lines("node-contents.txt")));
+            long topics = contents.stream().filter(line -> line.startsWith("topic ")).count();
+            for (String setting : List.of("cleanup.policy=delete", "retention.ms=-1", "retention.bytes=-1")) {
+                assertThat(contents).filteredOn(line -> line.startsWith("  setting " + setting)).hasSize((int) topics);
+            }
+        }
+    }
+
+    private static List<String> topicsAndRecords(List<String> contents) {
+        return contents.stream()
+                .takeWhile(line -> !line.startsWith("group "))
+                .filter(line -> !line.startsWith("  setting "))
+                .toList();
+    }
+
     @Test
     void anEmbeddedBrokerOpensItsDirectory(@TempDir Path directory) throws Exception {
         unzip("embedded-data.zip", directory);

@@ -1,0 +1,113 @@
+package io.rowlock.node.boot;
+
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.runtime.Quarkus;
+import io.quarkus.runtime.QuarkusApplication;
+import io.quarkus.runtime.ShutdownEvent;
+import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.database.DatabaseProblem;
+import io.rowlock.node.database.DirectConnections;
+import io.rowlock.node.database.Pools;
+import io.rowlock.node.rebuild.Rebuild;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemScheduler;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link Rebuild} inside Quarkus, so that it connects and migrates exactly as a node does. Opens no port. */
+@Singleton
+public class RebuildApplication implements QuarkusApplication {
+
+    private static final System.Logger LOG = System.getLogger(RebuildApplication.class.getName());
+
+    /** A run waits for the transaction of another run. */
+    private static final String LOCK_TIMEOUT = "10min";
+
+    private record Job(
+            Rebuild rebuild,
+            NodeSettings settings,
+            @Nullable EmbeddedPostgresStep embedded,
+            StartupSteps steps,
+            CompletableFuture<Void> outcome) {}
+
+    /** Quarkus creates the application, so its input cannot be a constructor argument. */
+    private static volatile @Nullable Job current;
+
+    private final AgroalDataSource dataSource;
+    private final Pools pools;
+    private final Flyway flyway;
+
+    RebuildApplication(AgroalDataSource dataSource, Pools pools, Flyway flyway) {
+        this.dataSource = dataSource;
+        this.pools = pools;
+        this.flyway = flyway;
+    }
+
+    /**
+     * Starts Quarkus, runs the rebuild and stops Quarkus again.
+     *
+     * @param embedded null if a database is configured
+     * @throws ExecutionException with the failure as its cause
+     */
+    static void execute(Rebuild rebuild, NodeSettings settings, @Nullable EmbeddedPostgresStep embedded)
+            throws Exception {
+        Job job = new Job(rebuild, settings, embedded, new StartupSteps(new SystemClock()), new CompletableFuture<>());
+        current = job;
+        System.setProperty("quarkus.http.host-enabled", "false");
+        try {
+            if (embedded != null) {
+                job.steps().start(embedded);
+            }
+            Quarkus.run(RebuildApplication.class, (code, failure) -> job.outcome()
+                    .completeExceptionally(Objects.requireNonNullElseGet(
+                            failure, () -> new IllegalStateException("Quarkus ended before the rebuild"))));
+        } finally {
+            job.steps().stop();
+        }
+        job.outcome().get();
+    }
+
+    /** Stops the embedded PostgreSQL after SIGTERM. A transaction that is under way rolls back. */
+    static void stop(@Observes ShutdownEvent event) {
+        Job job = current;
+        if (job != null) {
+            job.steps().stop();
+        }
+    }
+
+    @Override
+    public int run(String... args) {
+        Job job = Objects.requireNonNull(current);
+        try (SystemScheduler scheduler = new SystemScheduler(
+                "rowlock-scheduler", thrown -> LOG.log(System.Logger.Level.ERROR, "A scheduled task failed", thrown))) {
+            rebuild(job, scheduler);
+            job.outcome().complete(null);
+        } catch (RuntimeException | InterruptedException e) {
+            // Quarkus would print a stack trace.
+            job.outcome().completeExceptionally(e);
+        }
+        return ExitCode.OK.code();
+    }
+
+    private void rebuild(Job job, SystemScheduler scheduler) throws InterruptedException {
+        // The rebuild inspects the database itself before it migrates.
+        SchemaMigration migration = new SchemaMigration(dataSource, flyway, connection -> {});
+        DatabaseStep database =
+                DatabaseStep.of(job.settings(), job.embedded(), new SystemClock(), scheduler, pools, migration);
+        try (AgroalDataSource unlimited = DirectConnections.withoutTimeouts(dataSource, LOCK_TIMEOUT)) {
+            if (database.connect()) {
+                job.rebuild().run(unlimited, database::migrate);
+            }
+        } catch (SQLException e) {
+            throw database.unusable(DatabaseProblem.of(e));
+        } finally {
+            database.stop();
+        }
+    }
+}

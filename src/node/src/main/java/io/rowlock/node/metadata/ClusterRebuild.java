@@ -1,0 +1,112 @@
+package io.rowlock.node.metadata;
+
+import io.rowlock.broker.cluster.HistoryMark;
+import io.rowlock.broker.cluster.HistoryStanding;
+import io.rowlock.broker.cluster.HistoryWitness;
+import io.rowlock.broker.cluster.MetadataImage;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+/**
+ * Writes a cluster into a database without topics. That database is treated as a backup of version 0, so {@link NewHistory} adds
+ * the topics, raises all epochs, and makes each partition wait for the reports of its replicas.
+ *
+ * @param image topics and settings, with the leader epochs as of its version
+ * @param marks the newest version that each node has seen
+ * @param nodes all nodes that may hold replicas
+ */
+public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<Integer> nodes)
+        implements HistoryWitness {
+
+    /**
+     * An upper bound of the producer ids that one metadata version uses up. A version allocates at most one block. A new history
+     * skips {@link HistoryStanding#PRODUCER_IDS_MARGIN} ids, and {@link HistoryStanding#MARGIN} versions with them.
+     */
+    private static final long PRODUCER_IDS_PER_VERSION = 2 * HistoryStanding.PRODUCER_IDS_MARGIN / HistoryStanding.MARGIN;
+
+    /** Assumed if no node has recorded a version. */
+    private static final long UNKNOWN_VERSION = 100_000_000;
+
+    private static final UUID NO_ID = new UUID(0, 0);
+
+    private static final String END_HISTORY = """
+            INSERT INTO rowlock.former_history (history_id, last_version) VALUES (?, ?) ON CONFLICT DO NOTHING
+            """;
+
+    /** Runs {@code work} in one transaction that holds the cluster's lock. */
+    public static <T> T underLock(DataSource dataSource, Transaction.Work<T> work) throws SQLException {
+        return MetadataTransaction.run(dataSource, (connection, cluster) -> work.on(connection));
+    }
+
+    /** Whether a rebuild or a restore has ended the history of one of these marks. */
+    public static boolean hasEnded(Connection connection, List<HistoryMark> marks) throws SQLException {
+        try (PreparedStatement select =
+                connection.prepareStatement("SELECT 1 FROM rowlock.former_history WHERE history_id = ANY (?)")) {
+            select.setArray(
+                    1,
+                    ClusterLock.array(
+                            connection,
+                            "uuid",
+                            marks.stream().map(HistoryMark::history).toList()));
+            try (ResultSet row = select.executeQuery()) {
+                return row.next();
+            }
+        }
+    }
+
+    /**
+     * To be called {@link #underLock}.
+     *
+     * @param lostNodes the partitions do not wait for these nodes
+     */
+    public void write(Connection connection, Set<Integer> lostNodes) throws SQLException {
+        HistoryMark seen = latest();
+        String clusterId = image.clusterId();
+        // Nodes may have registered in the cluster that this one replaces.
+        execute(connection, "DELETE FROM rowlock.node");
+        execute(connection, "DELETE FROM rowlock.change");
+        execute(connection, "UPDATE rowlock.cluster SET cluster_id = ?", clusterId);
+        execute(
+                connection,
+                "UPDATE rowlock.producer_id SET next_id = greatest(next_id, ?)",
+                Math.multiplyExact(seen.version(), PRODUCER_IDS_PER_VERSION));
+        HistoryStanding empty = new HistoryStanding(new HistoryMark(clusterId, seen.history(), 0, NO_ID), null, false);
+        new NewHistory(connection).begin(new ClusterLock(clusterId, 0, 0), seen, empty, this);
+        for (HistoryMark mark : marks) {
+            execute(connection, END_HISTORY, mark.history(), mark.version());
+        }
+        for (int node : lostNodes) {
+            execute(connection, "SELECT rowlock.go_on_without(?)", node);
+        }
+    }
+
+    private static void execute(Connection connection, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            statement.execute();
+        }
+    }
+
+    @Override
+    public HistoryMark latest() {
+        HistoryMark newest = marks.stream()
+                .max(Comparator.comparingLong(HistoryMark::version))
+                .orElse(new HistoryMark(image.clusterId(), NO_ID, UNKNOWN_VERSION, NO_ID));
+        return new HistoryMark(
+                image.clusterId(), newest.history(), Math.max(newest.version(), image.version()), newest.change());
+    }
+
+    @Override
+    public void saw(HistoryMark mark) {
+        throw new UnsupportedOperationException("a rebuild does not write to data directories");
+    }
+}

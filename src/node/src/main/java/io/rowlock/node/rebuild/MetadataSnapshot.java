@@ -1,0 +1,150 @@
+package io.rowlock.node.rebuild;
+
+import io.rowlock.broker.cluster.MetadataDelta;
+import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.config.BrokerOverrides;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonGenerator;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The format of the file {@value #FILE}: topics, replica assignments, topic settings and dynamic broker settings, as JSON.
+ *
+ * <p>Leaders and ISRs are left out, because they change often and a rebuild elects all leaders again. Leader epochs are those of
+ * the snapshot's version, and serve as a lower bound. A partition that is being reassigned is stored with its target replicas.
+ */
+final class MetadataSnapshot {
+
+    static final String FILE = "metadata-snapshot.json";
+    static final JsonProvider JSON = JsonProvider.provider();
+
+    private static final int FORMAT = 1;
+
+    private MetadataSnapshot() {}
+
+    /** Whether a change makes the snapshot of {@code previous} out of date. Takes time in proportion to the changed topics. */
+    static boolean isOutdatedBy(MetadataImage previous, MetadataDelta delta) {
+        return delta.complete()
+                || delta.brokerOverrides() != null
+                || !delta.deletedTopics().isEmpty()
+                || delta.topics().stream().anyMatch(topic -> differs(previous, topic));
+    }
+
+    private static boolean differs(MetadataImage previous, TopicInfo topic) {
+        TopicInfo before = previous.topic(topic.id());
+        return before == null
+                || !before.configs().equals(topic.configs())
+                || before.partitions().size() != topic.partitions().size()
+                || topic.partitions().stream()
+                        .anyMatch(partition -> !partition
+                                .targetReplicas()
+                                .equals(before.partitions().get(partition.index()).targetReplicas()));
+    }
+
+    static byte[] encode(MetadataImage image) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+            json.writeStartObject()
+                    .write("format", FORMAT)
+                    .write("clusterId", image.clusterId())
+                    .write("metadataVersion", image.version());
+            writeSettings(json, "clusterSettings", image.brokerOverrides().allNodes());
+            json.writeStartObject("nodeSettings");
+            image.brokerOverrides().byNode().forEach((node, values) -> writeSettings(json, node.toString(), values));
+            json.writeEnd().writeStartArray("topics");
+            image.topics().forEach(topic -> writeTopic(json, topic));
+            json.writeEnd().writeEnd();
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void writeTopic(JsonGenerator json, TopicInfo topic) {
+        json.writeStartObject()
+                .write("id", topic.id().toString())
+                .write("name", topic.name())
+                .write("internal", topic.internal());
+        writeSettings(json, "settings", topic.configs());
+        json.writeStartArray("replicas");
+        for (PartitionInfo partition : topic.partitions()) {
+            json.writeStartArray();
+            partition.targetReplicas().forEach(json::write);
+            json.writeEnd();
+        }
+        json.writeEnd().writeStartArray("leaderEpochs");
+        topic.partitions().forEach(partition -> json.write(partition.leaderEpoch()));
+        json.writeEnd().writeEnd();
+    }
+
+    private static void writeSettings(JsonGenerator json, String name, Map<String, String> values) {
+        json.writeStartObject(name);
+        values.forEach(json::write);
+        json.writeEnd();
+    }
+
+    /** @throws IllegalArgumentException if the content is damaged, or has a later format */
+    static MetadataImage decode(byte[] content) {
+        try (JsonReader reader = JSON.createReader(new ByteArrayInputStream(content))) {
+            JsonObject json = reader.readObject();
+            if (json.getInt("format") != FORMAT) {
+                throw new IllegalArgumentException("unknown format " + json.getInt("format"));
+            }
+            Map<Integer, Map<String, String>> byNode = new HashMap<>();
+            json.getJsonObject("nodeSettings")
+                    .forEach((node, values) -> byNode.put(Integer.valueOf(node), settings(values.asJsonObject())));
+            return image(
+                    json.getString("clusterId"),
+                    json.getJsonNumber("metadataVersion").longValueExact(),
+                    json.getJsonArray("topics").getValuesAs(MetadataSnapshot::topic),
+                    new BrokerOverrides(settings(json.getJsonObject("clusterSettings")), byNode));
+        } catch (RuntimeException e) {
+            // JSON-P reports a missing member as NullPointerException, and a wrong type as ClassCastException.
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static TopicInfo topic(JsonObject json) {
+        JsonArray replicas = json.getJsonArray("replicas");
+        JsonArray epochs = json.getJsonArray("leaderEpochs");
+        List<PartitionInfo> partitions = new ArrayList<>();
+        for (int index = 0; index < replicas.size(); index++) {
+            partitions.add(partition(
+                    index, epochs.getInt(index), replicas.getJsonArray(index).getValuesAs(JsonNumber::intValue)));
+        }
+        return new TopicInfo(
+                UUID.fromString(json.getString("id")),
+                json.getString("name"),
+                json.getBoolean("internal"),
+                partitions,
+                settings(json.getJsonObject("settings")));
+    }
+
+    private static Map<String, String> settings(JsonObject json) {
+        Map<String, String> values = new HashMap<>();
+        json.keySet().forEach(name -> values.put(name, json.getString(name)));
+        return values;
+    }
+
+    /** A partition without a leader and without an ISR. */
+    static PartitionInfo partition(int index, int leaderEpoch, List<Integer> replicas) {
+        return new PartitionInfo(index, PartitionInfo.NO_LEADER, leaderEpoch, 0, replicas, List.of());
+    }
+
+    /** An image without nodes. */
+    static MetadataImage image(String clusterId, long version, List<TopicInfo> topics, BrokerOverrides overrides) {
+        return MetadataImage.EMPTY.apply(
+                new MetadataDelta(version, true, clusterId, List.of(), topics, Set.of(), overrides));
+    }
+}

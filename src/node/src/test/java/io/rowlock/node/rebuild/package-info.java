@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.rebuild;
+
+import org.jspecify.annotations.NullMarked;
