@@ -124,6 +124,8 @@ class RebuildClusterTest {
         assertThat(succeeds(3, "rebuild")).contains("these nodes: 2.");
         assertThat(succeeds(2, "rebuild")).contains("The database is rebuilt").doesNotContain("retains all records");
         assertThat(succeeds(1, "rebuild")).contains("Nothing was changed");
+        String unmounted = "--rowlock.data-dir=" + cluster.processes().home().resolve("unmounted");
+        assertFails(cluster.node(3).run(unmounted), 3, "waits for the records of node 3");
     }
 
     private void rebuildAtOnceWithoutNodeThree() {

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId null if the directory names no cluster
  * @param used whether the directory belongs to a cluster: it names one, or it holds partitions
  */
-record ClusterGuard(Path directory, @Nullable String clusterId, boolean used) implements SchemaMigration.Precondition {
+record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, boolean used) implements SchemaMigration.Precondition {
 
     /** @param seen the newest metadata version that the directory has recorded */
-    static ClusterGuard of(Disk disk, Path directory, @Nullable HistoryMark seen) throws IOException {
+    static ClusterGuard of(Disk disk, Path directory, int nodeId, @Nullable HistoryMark seen) throws IOException {
         DirectoryOwner owner = DirectoryOwner.read(disk, directory);
         String clusterId = seen != null ? seen.clusterId() : owner != null ? owner.clusterId() : null;
-        return new ClusterGuard(directory, clusterId, clusterId != null || holdsPartitions(disk, directory));
+        return new ClusterGuard(directory, nodeId, clusterId, clusterId != null || holdsPartitions(disk, directory));
     }
 
     private static boolean holdsPartitions(Disk disk, Path directory) throws IOException {
@@ -48,7 +48,16 @@ record ClusterGuard(Path directory, @Nullable String clusterId, boolean used) im
 
     @Override
     public void check(Connection connection) throws SQLException {
-        check(DatabaseContents.read(connection));
+        DatabaseContents database = DatabaseContents.read(connection);
+        check(database);
+        // The node would report empty logs, and a replica that lacks acknowledged records could be elected.
+        if (!used && database.topics() > 0 && DatabaseContents.awaitsDirectoryOf(connection, nodeId)) {
+            throw new StartupException(
+                    ExitCode.DATA_DIRECTORY,
+                    "The data directory " + directory + " is new, but the recovery after a rebuild or restore waits for"
+                            + " the records of node " + nodeId + ": mount that node's volume, or give up its records with"
+                            + " SELECT rowlock.go_on_without(" + nodeId + ").");
+        }
     }
 
     void check(DatabaseContents database) {

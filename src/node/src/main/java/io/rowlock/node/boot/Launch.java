@@ -48,6 +48,7 @@ record Launch(
         ClusterGuard guard = ClusterGuard.of(
                 environment.disk(),
                 directory.directory().root(),
+                settings.nodeId(),
                 directory.seen().latest());
         EmbeddedPostgresStep embedded = null;
         if (settings.databaseUrl() == null) {

@@ -1,6 +1,7 @@
 package io.rowlock.node.metadata;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -35,6 +36,21 @@ public record DatabaseContents(@Nullable String clusterId, long topics, List<Int
                 EXISTS (SELECT 1 FROM pg_tables WHERE schemaname || '.' || tablename = '%s')
             FROM rowlock.cluster
             """.formatted(REBUILD_TABLE);
+
+    private static final String AWAITS_DIRECTORY = """
+            SELECT 1 FROM rowlock.searched_node
+            WHERE node_id = ? AND NOT answered AND EXISTS (SELECT 1 FROM rowlock.recovering_partition)
+            """;
+
+    /** Whether recovering partitions wait for this node to list its partition directories. Needs the schema. */
+    public static boolean awaitsDirectoryOf(Connection connection, int nodeId) throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement(AWAITS_DIRECTORY)) {
+            select.setInt(1, nodeId);
+            try (ResultSet row = select.executeQuery()) {
+                return row.next();
+            }
+        }
+    }
 
     /** Writes nothing. */
     public static DatabaseContents read(Connection connection) throws SQLException {

@@ -31,7 +31,7 @@ class ClusterGuardTest {
     }
 
     private ClusterGuard guard(@Nullable HistoryMark seen) throws IOException {
-        return ClusterGuard.of(new RealDisk(), directory, seen);
+        return ClusterGuard.of(new RealDisk(), directory, 1, seen);
     }
 
     private static void assertRejected(ThrowingCallable start, String... parts) {

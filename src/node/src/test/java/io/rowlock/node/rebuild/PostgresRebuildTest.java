@@ -161,6 +161,10 @@ class PostgresRebuildTest {
     void partitionsDoNotWaitForALostNode() throws Exception {
         rebuild(DEFAULTS, ONE);
         assertThat(rebuild(without(3), TWO)).contains(DONE);
+        try (Connection connection = dataSource.getConnection()) {
+            assertThat(DatabaseContents.awaitsDirectoryOf(connection, 2)).isTrue();
+            assertThat(DatabaseContents.awaitsDirectoryOf(connection, 3)).isFalse();
+        }
         startNode(1, 7, 90);
         startNode(2, 7, 100);
         assertThat(partition().leader()).isEqualTo(2);
