@@ -76,7 +76,8 @@ class RebuildClusterTest {
     }
 
     private static void setDefaultRetention() {
-        AlterConfigOp set = new AlterConfigOp(new ConfigEntry("log.retention.ms", "987654321"), AlterConfigOp.OpType.SET);
+        AlterConfigOp set =
+                new AlterConfigOp(new ConfigEntry("log.retention.ms", "987654321"), AlterConfigOp.OpType.SET);
         try (Admin admin = Clients.admin(cluster)) {
             Clients.done(admin.incrementalAlterConfigs(
                             Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(set)))
@@ -101,7 +102,8 @@ class RebuildClusterTest {
     }
 
     private void nodesRejectTheClusterOfANewNode() {
-        Map<String, String> settings = new HashMap<>(cluster.processes().postgres().access().nodeSettings());
+        Map<String, String> settings =
+                new HashMap<>(cluster.processes().postgres().access().nodeSettings());
         settings.put("rowlock.node-id", "4");
         try (RowlockProcess fresh = TestServers.node("rebuild-fresh", settings)) {
             fresh.start();
@@ -140,7 +142,8 @@ class RebuildClusterTest {
         cluster.node(2).start();
         Wait.until(
                 "only the partition of node 3 has no leader",
-                () -> cluster.queryText("SELECT topic FROM rowlock.v_recovering").equals(List.of(single)));
+                () -> cluster.queryText("SELECT topic FROM rowlock.v_recovering")
+                        .equals(List.of(single)));
     }
 
     private static void awaitLeaders() {

@@ -39,7 +39,7 @@ class RebuildTest {
         Clients.fill(node, partitions, RECORDS);
         Set<String> before = ClusterContents.read(node);
         node.stop();
-        Path postgres = node.dataDirectory().resolve("postgresql");
+        Path postgres = node.dataDirectory().resolve("postgresql/data");
         ServerProcess.deleteTree(postgres);
 
         CommandResult start = node.run();

@@ -40,7 +40,8 @@ public final class SeenHistory implements HistoryWitness {
 
     private volatile Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
-    private SeenHistory(Disk disk, Path file, @Nullable HistoryMark latest, Set<Integer> noted, boolean wasSnapshotMaintained) {
+    private SeenHistory(
+            Disk disk, Path file, @Nullable HistoryMark latest, Set<Integer> noted, boolean wasSnapshotMaintained) {
         this.disk = disk;
         this.file = file;
         this.latest = latest;
@@ -54,7 +55,12 @@ public final class SeenHistory implements HistoryWitness {
         try {
             Properties values = new Properties();
             values.load(new StringReader(new String(disk.readAll(file), StandardCharsets.UTF_8)));
-            return new SeenHistory(disk, file, mark(values), nodes(values), Boolean.parseBoolean(values.getProperty(SNAPSHOT_MAINTAINED)));
+            return new SeenHistory(
+                    disk,
+                    file,
+                    mark(values),
+                    nodes(values),
+                    Boolean.parseBoolean(values.getProperty(SNAPSHOT_MAINTAINED)));
         } catch (NoSuchFileException missing) {
             return new SeenHistory(disk, file, null, Set.of(), false);
         } catch (IllegalArgumentException e) {
@@ -80,7 +86,8 @@ public final class SeenHistory implements HistoryWitness {
     private String format(HistoryMark mark, Set<Integer> nodes) {
         String ids = nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return "version=1\ncluster.id=" + mark.clusterId() + "\nhistory=" + mark.history() + "\nmetadata.version="
-                + mark.version() + "\nchange=" + mark.change() + "\nnodes=" + ids + "\n" + SNAPSHOT_MAINTAINED + "=" + snapshotMaintained + "\n";
+                + mark.version() + "\nchange=" + mark.change() + "\nnodes=" + ids + "\n" + SNAPSHOT_MAINTAINED + "="
+                + snapshotMaintained + "\n";
     }
 
     /** From now on {@link #image} is what {@code followed} gives. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId null if the directory names no cluster
  * @param used whether the directory belongs to a cluster: it names one, or it holds partitions
  */
-record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, boolean used) implements SchemaMigration.Precondition {
+record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, boolean used)
+        implements SchemaMigration.Precondition {
 
     /** @param seen the newest metadata version that the directory has recorded */
     static ClusterGuard of(Disk disk, Path directory, int nodeId, @Nullable HistoryMark seen) throws IOException {
@@ -55,13 +56,15 @@ record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, bool
             throw new StartupException(
                     ExitCode.DATA_DIRECTORY,
                     "The data directory " + directory + " is new, but the recovery after a rebuild or restore waits for"
-                            + " the records of node " + nodeId + ": mount that node's volume, or give up its records with"
+                            + " the records of node " + nodeId
+                            + ": mount that node's volume, or give up its records with"
                             + " SELECT rowlock.go_on_without(" + nodeId + ").");
         }
     }
 
     void check(DatabaseContents database) {
-        if (database.rebuilding()) {
+        // With topics, a backup was restored over an incomplete rebuild.
+        if (database.rebuilding() && database.topics() == 0) {
             throw new StartupException(
                     ExitCode.DATABASE,
                     "A rebuild of the database is incomplete: run the command 'rebuild' on each remaining node, and"

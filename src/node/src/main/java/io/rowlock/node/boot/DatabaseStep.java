@@ -2,15 +2,15 @@ package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.node.config.DatabaseUrl;
+import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.DatabaseCheck;
 import io.rowlock.node.database.DatabaseProblem;
 import io.rowlock.node.database.Pools;
-import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
-import java.util.Objects;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import org.flywaydb.core.api.FlywayException;
 import org.jspecify.annotations.Nullable;
 

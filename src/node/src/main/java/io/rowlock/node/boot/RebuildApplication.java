@@ -64,9 +64,11 @@ public class RebuildApplication implements QuarkusApplication {
             if (embedded != null) {
                 job.steps().start(embedded);
             }
-            Quarkus.run(RebuildApplication.class, (code, failure) -> job.outcome()
-                    .completeExceptionally(Objects.requireNonNullElseGet(
-                            failure, () -> new IllegalStateException("Quarkus ended before the rebuild"))));
+            Quarkus.run(
+                    RebuildApplication.class,
+                    (code, failure) -> job.outcome()
+                            .completeExceptionally(Objects.requireNonNullElseGet(
+                                    failure, () -> new IllegalStateException("Quarkus ended before the rebuild"))));
         } finally {
             job.steps().stop();
         }

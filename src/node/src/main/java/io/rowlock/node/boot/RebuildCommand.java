@@ -111,12 +111,11 @@ final class RebuildCommand implements Callable<Integer> {
     }
 
     private static StartupException withExitCode(RebuildException rejection) {
-        ExitCode code =
-                switch (rejection.subject()) {
-                    case ARGUMENTS -> ExitCode.CONFIGURATION;
-                    case DIRECTORY -> ExitCode.DATA_DIRECTORY;
-                    case DATABASE -> ExitCode.DATABASE;
-                };
+        ExitCode code = switch (rejection.subject()) {
+            case ARGUMENTS -> ExitCode.CONFIGURATION;
+            case DIRECTORY -> ExitCode.DATA_DIRECTORY;
+            case DATABASE -> ExitCode.DATABASE;
+        };
         return new StartupException(code, String.valueOf(rejection.getMessage()), rejection);
     }
 
@@ -149,7 +148,8 @@ final class RebuildCommand implements Callable<Integer> {
             if (!dryRun || embedded) {
                 locks.add(reader.lock());
             }
-            inventories.add(directories.isEmpty() ? reader.readOwn(settings.nodeId()) : reader.read(directory.nodeId()));
+            inventories.add(
+                    directories.isEmpty() ? reader.readOwn(settings.nodeId()) : reader.read(directory.nodeId()));
         }
         PrintWriter out = spec.commandLine().getOut();
         Rebuild rebuild = new Rebuild(inventories, new RebuildOptions(dryRun, nodes, withoutNodes, skippedTopics), out);

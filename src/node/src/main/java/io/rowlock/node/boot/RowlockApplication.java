@@ -104,7 +104,12 @@ public class RowlockApplication implements QuarkusApplication {
         seen.follow(metadata::image);
         store.heed(seen);
         List<Step> steps = new ArrayList<>();
-        steps.add(DatabaseStep.of(settings, launch.embedded(), clock, scheduler, pools,
+        steps.add(DatabaseStep.of(
+                settings,
+                launch.embedded(),
+                clock,
+                scheduler,
+                pools,
                 new SchemaMigration(dataSource, flyway, launch.guard())));
         steps.add(membership);
         steps.add(new SnapshotStep(metadata, launch.directory().directory(), seen, scheduler));

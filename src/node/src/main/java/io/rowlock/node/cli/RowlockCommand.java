@@ -82,7 +82,12 @@ public final class RowlockCommand implements Callable<Integer> {
      * @param report prints the failure of a command and returns its exit code
      * @param commands further commands, from packages that depend on this one
      */
-    public static int execute(PrintWriter out, PrintWriter err, ToIntFunction<Throwable> report, List<Object> commands, String... arguments) {
+    public static int execute(
+            PrintWriter out,
+            PrintWriter err,
+            ToIntFunction<Throwable> report,
+            List<Object> commands,
+            String... arguments) {
         CommandLine line = new CommandLine(new RowlockCommand());
         commands.forEach(line::addSubcommand);
         line.setOut(out)

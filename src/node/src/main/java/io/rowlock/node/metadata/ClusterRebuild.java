@@ -29,7 +29,8 @@ public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<I
      * An upper bound of the producer ids that one metadata version uses up. A version allocates at most one block. A new history
      * skips {@link HistoryStanding#PRODUCER_IDS_MARGIN} ids, and {@link HistoryStanding#MARGIN} versions with them.
      */
-    private static final long PRODUCER_IDS_PER_VERSION = 2 * HistoryStanding.PRODUCER_IDS_MARGIN / HistoryStanding.MARGIN;
+    private static final long PRODUCER_IDS_PER_VERSION =
+            2 * HistoryStanding.PRODUCER_IDS_MARGIN / HistoryStanding.MARGIN;
 
     /** Assumed if no node has recorded a version. */
     private static final long UNKNOWN_VERSION = 100_000_000;

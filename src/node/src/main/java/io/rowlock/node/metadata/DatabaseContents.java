@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param runningNodes ids of the nodes whose lease has not expired
  * @param rebuilding whether a rebuild has begun, and waits for more data directories
  */
-public record DatabaseContents(@Nullable String clusterId, long topics, List<Integer> runningNodes, boolean rebuilding) {
+public record DatabaseContents(
+        @Nullable String clusterId, long topics, List<Integer> runningNodes, boolean rebuilding) {
 
     /** Exists only while a rebuild is incomplete. */
     public static final String REBUILD_TABLE = "rowlock.rebuild_directory";
@@ -62,8 +63,11 @@ public record DatabaseContents(@Nullable String clusterId, long topics, List<Int
             }
             try (ResultSet row = statement.executeQuery(SUMMARY)) {
                 return row.next()
-                        ? new DatabaseContents(row.getString(1), row.getLong(2), List.of((Integer[])
-                                row.getArray(3).getArray()), row.getBoolean(4))
+                        ? new DatabaseContents(
+                                row.getString(1),
+                                row.getLong(2),
+                                List.of((Integer[]) row.getArray(3).getArray()),
+                                row.getBoolean(4))
                         : EMPTY;
             }
         }

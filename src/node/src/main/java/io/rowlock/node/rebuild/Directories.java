@@ -34,7 +34,9 @@ final class Directories {
 
     private static void requireCompatible(Inventory one, Inventory other) {
         String problem = null;
-        if (one.clusterId() != null && other.clusterId() != null && !one.clusterId().equals(other.clusterId())) {
+        if (one.clusterId() != null
+                && other.clusterId() != null
+                && !one.clusterId().equals(other.clusterId())) {
             problem = "The directory of node " + one.nodeId() + " belongs to cluster " + one.clusterId()
                     + ", but that of node " + other.nodeId() + " to cluster " + other.clusterId();
         } else if (one.nodeId() == other.nodeId()) {

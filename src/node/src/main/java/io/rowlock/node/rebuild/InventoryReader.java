@@ -163,7 +163,8 @@ public final class InventoryReader {
                     && disk.exists(directory.resolve(LogFormats.METADATA))) {
                 UUID topicId = topicId(directory);
                 if (topicId != null) {
-                    replicas.add(new Replica(partition.topic(), topicId, partition.partition(), leaderEpoch(directory)));
+                    replicas.add(
+                            new Replica(partition.topic(), topicId, partition.partition(), leaderEpoch(directory)));
                 }
             }
         }

@@ -51,7 +51,9 @@ final class MetadataSnapshot {
                 || topic.partitions().stream()
                         .anyMatch(partition -> !partition
                                 .targetReplicas()
-                                .equals(before.partitions().get(partition.index()).targetReplicas()));
+                                .equals(before.partitions()
+                                        .get(partition.index())
+                                        .targetReplicas()));
     }
 
     static byte[] encode(MetadataImage image) {

@@ -76,7 +76,8 @@ public final class Rebuild {
             migration.run();
             // Another run may have changed the database before this one gets the lock.
             plan = ClusterRebuild.underLock(
-                    dataSource, connection -> needsRebuild(connection) ? Optional.of(write(connection)) : Optional.empty());
+                    dataSource,
+                    connection -> needsRebuild(connection) ? Optional.of(write(connection)) : Optional.empty());
         }
         if (plan.isPresent()) {
             conclude(plan.get(), "The directories were added.", "The database is rebuilt. Start all nodes.");
@@ -98,7 +99,8 @@ public final class Rebuild {
         if (database.topics() > 0) {
             throw new RebuildException(
                     Subject.DATABASE,
-                    "The database holds cluster " + found + " with " + database.topics() + " topics, and a rebuild never"
+                    "The database holds cluster " + found + " with " + database.topics()
+                            + " topics, and a rebuild never"
                             + " overwrites topics: set quarkus.datasource.jdbc.url to an empty database.");
         }
         if (!database.runningNodes().isEmpty()) {
@@ -113,7 +115,9 @@ public final class Rebuild {
 
     /** The directories of this run and of earlier ones. */
     private Directories allDirectories(Connection connection) throws SQLException {
-        return DatabaseContents.read(connection).rebuilding() ? local.withEarlier(InventoryTable.read(connection)) : local;
+        return DatabaseContents.read(connection).rebuilding()
+                ? local.withEarlier(InventoryTable.read(connection))
+                : local;
     }
 
     private RebuildPlan write(Connection connection) throws SQLException {

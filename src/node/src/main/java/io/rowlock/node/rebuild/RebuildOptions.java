@@ -9,4 +9,5 @@ import java.util.Set;
  * @param withoutNodes node ids whose directories are lost
  * @param skippedTopics names or ids of topics to leave out
  */
-public record RebuildOptions(boolean dryRun, Set<Integer> nodes, Set<Integer> withoutNodes, Set<String> skippedTopics) {}
+public record RebuildOptions(
+        boolean dryRun, Set<Integer> nodes, Set<Integer> withoutNodes, Set<String> skippedTopics) {}

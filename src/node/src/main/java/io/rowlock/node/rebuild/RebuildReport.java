@@ -77,7 +77,8 @@ final class RebuildReport {
         if (!overrides.allNodes().isEmpty()) {
             lines.add("all nodes: " + settings(overrides.allNodes()));
         }
-        new TreeMap<>(overrides.byNode()).forEach((node, values) -> lines.add("node " + node + ": " + settings(values)));
+        new TreeMap<>(overrides.byNode())
+                .forEach((node, values) -> lines.add("node " + node + ": " + settings(values)));
         return lines;
     }
 
@@ -107,9 +108,11 @@ final class RebuildReport {
             }
             for (PartitionInfo partition : topics.get(i).partitions()) {
                 if (!topic.hasDirectory(partition.index()) && Collections.disjoint(partition.replicas(), awaited)) {
-                    lines.add(topic.name() + "-" + partition.index() + ": all records, because no node has its directory. "
+                    lines.add(topic.name() + "-" + partition.index()
+                            + ": all records, because no node has its directory. "
                             + (lost.containsAll(partition.replicas())
-                                    ? "It has no leader until one of these nodes starts: " + join(partition.replicas()) + "."
+                                    ? "It has no leader until one of these nodes starts: " + join(partition.replicas())
+                                            + "."
                                     : "It restarts at offset 0."));
                 }
             }
@@ -125,8 +128,7 @@ final class RebuildReport {
     }
 
     private static String settings(Map<String, String> values) {
-        return new TreeMap<>(values)
-                .entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+        return new TreeMap<>(values).entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
     }
 
     static String join(Collection<Integer> nodeIds) {

@@ -96,7 +96,8 @@ final class TopicPlan {
         if (stored == null || !snapshotCurrent) {
             settings.putAll(RETAIN_EVERYTHING);
         }
-        return new TopicInfo(id, name, stored == null ? TopicNames.isInternal(name) : stored.internal(), partitions, settings);
+        return new TopicInfo(
+                id, name, stored == null ? TopicNames.isInternal(name) : stored.internal(), partitions, settings);
     }
 
     /** Rotates the order, so that the preferred leaders are spread over the nodes. */

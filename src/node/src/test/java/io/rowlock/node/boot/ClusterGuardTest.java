@@ -97,6 +97,8 @@ class ClusterGuardTest {
         DatabaseContents rebuilding = new DatabaseContents("fresh", 0, List.of(), true);
         for (ClusterGuard guard : List.of(guard(null), guard(MEMBER))) {
             assertRejected(() -> guard.check(rebuilding), "rebuild of the database is incomplete");
+            DatabaseContents restored = new DatabaseContents("ours", 3, List.of(), true);
+            assertThatCode(() -> guard.check(restored)).doesNotThrowAnyException();
         }
     }
 }

@@ -113,8 +113,8 @@ class PostgresRebuildTest {
     }
 
     private Registered register(int nodeId) {
-        return (Registered)
-                get(store.register(new NodeRegistration(nodeId, new UUID(7, nodeId), null, Map.of(), Duration.ofHours(1))));
+        return (Registered) get(
+                store.register(new NodeRegistration(nodeId, new UUID(7, nodeId), null, Map.of(), Duration.ofHours(1))));
     }
 
     /** Does what a node does after its start. */
@@ -208,7 +208,9 @@ class PostgresRebuildTest {
         assertThat(contents()).isEqualTo(before);
         assertThat(migrations).hasValue(0);
         rebuild(DEFAULTS, ONE, TWO);
-        assertThat(rebuild(dryRun, THREE)).contains("Directories of nodes: 1, 2, 3").doesNotContain("needs the");
+        assertThat(rebuild(dryRun, THREE))
+                .contains("Directories of nodes: 1, 2, 3")
+                .doesNotContain("needs the");
         assertThat(contents().topics()).isZero();
     }
 

@@ -48,7 +48,10 @@ class RebuildPlanTest {
     void theNewestSnapshotWins() {
         MetadataImage older = snapshot(4, topic(ORDERS, "orders", Map.of("retention.ms", "1"), List.of(List.of(1))));
         RebuildPlan plan = plan(
-                DEFAULTS, node(1, 5, older, orders(0)), node(2, 12, SNAPSHOT, orders(0)), node(3, 11, SNAPSHOT, orders(1)));
+                DEFAULTS,
+                node(1, 5, older, orders(0)),
+                node(2, 12, SNAPSHOT, orders(0)),
+                node(3, 11, SNAPSHOT, orders(1)));
         assertThat(plan.topics()).containsExactly(STORED);
         assertThat(plan.image(CLUSTER).brokerOverrides()).isEqualTo(Samples.OVERRIDES);
     }
@@ -90,8 +93,7 @@ class RebuildPlanTest {
 
     @Test
     void aTopicNewerThanEverySnapshotRetainsEverything() {
-        RebuildPlan plan = plan(
-                without(2, 3), node(1, 11, SNAPSHOT, orders(0), new Replica("late", OTHER, 0, 0)));
+        RebuildPlan plan = plan(without(2, 3), node(1, 11, SNAPSHOT, orders(0), new Replica("late", OTHER, 0, 0)));
         assertThat(plan.topics()).extracting(TopicInfo::configs).containsExactly(RETAINING, COMPACT);
     }
 

@@ -66,7 +66,8 @@ class SnapshotFileTest {
     }
 
     private void change(List<TopicInfo> topics, Set<UUID> deleted, @Nullable BrokerOverrides overrides) {
-        MetadataDelta delta = new MetadataDelta(image.version() + 1, false, CLUSTER, List.of(), topics, deleted, overrides);
+        MetadataDelta delta =
+                new MetadataDelta(image.version() + 1, false, CLUSTER, List.of(), topics, deleted, overrides);
         MetadataImage previous = image;
         image = image.apply(delta);
         writer.onChange(previous, image, delta);
@@ -113,16 +114,20 @@ class SnapshotFileTest {
         long operations = disk.operations();
         change(
                 TOPIC.configs(),
-                TOPIC.partitions().stream().map(one -> one.withLeader(1, List.of(1))).toList());
+                TOPIC.partitions().stream()
+                        .map(one -> one.withLeader(1, List.of(1)))
+                        .toList());
         scheduler.advance(LONGER_THAN_ANY_PAUSE);
         assertThat(disk.operations()).isEqualTo(operations);
     }
 
     @Test
     void aReassignmentIsStoredWithItsTarget() {
-        PartitionInfo moving = TOPIC.partitions().get(0).withReplicas(1, List.of(3, 2, 1), List.of(1), List.of(3), List.of(1));
+        PartitionInfo moving =
+                TOPIC.partitions().get(0).withReplicas(1, List.of(3, 2, 1), List.of(1), List.of(3), List.of(1));
         change(TOPIC.configs(), List.of(moving, TOPIC.partitions().get(1)));
-        assertThat(stored().topics().iterator().next().partitions().get(0).replicas()).containsExactly(3, 2);
+        assertThat(stored().topics().iterator().next().partitions().get(0).replicas())
+                .containsExactly(3, 2);
     }
 
     @Test
@@ -141,7 +146,10 @@ class SnapshotFileTest {
     @Test
     void aFailedWriteMarksTheSnapshotAsOutdatedAndIsRetried() throws IOException {
         disk.setCapacity(disk.usedBytes() + 100_000);
-        change(List.of(topic(ORDERS, "orders", Map.of(), Collections.nCopies(60_000, List.of(1, 2, 3)))), Set.of(), null);
+        change(
+                List.of(topic(ORDERS, "orders", Map.of(), Collections.nCopies(60_000, List.of(1, 2, 3)))),
+                Set.of(),
+                null);
         assertThat(stored().version()).isEqualTo(1);
         disk.setCapacity(Long.MAX_VALUE);
         assertStoredAfterThePause();

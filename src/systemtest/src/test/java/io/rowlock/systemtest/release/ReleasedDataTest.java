@@ -60,9 +60,12 @@ class ReleasedDataTest {
             node.start();
             List<String> contents = BrokerContents.read(node.bootstrap());
             assertThat(topicsAndRecords(contents)).isEqualTo(topicsAndRecords(Release.lines("node-contents.txt")));
-            long topics = contents.stream().filter(line -> line.startsWith("topic ")).count();
+            long topics =
+                    contents.stream().filter(line -> line.startsWith("topic ")).count();
             for (String setting : List.of("cleanup.policy=delete", "retention.ms=-1", "retention.bytes=-1")) {
-                assertThat(contents).filteredOn(line -> line.startsWith("  setting " + setting)).hasSize((int) topics);
+                assertThat(contents)
+                        .filteredOn(line -> line.startsWith("  setting " + setting))
+                        .hasSize((int) topics);
             }
         }
     }
