@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +101,8 @@ final class Directories {
     }
 
     /** The ids of all nodes that may hold replicas. */
-    SortedSet<Integer> nodes() {
-        SortedSet<Integer> ids = new TreeSet<>(options.nodes());
+    Set<Integer> nodes() {
+        Set<Integer> ids = new TreeSet<>(options.nodes());
         for (Inventory one : all) {
             ids.add(one.nodeId());
             ids.addAll(one.knownNodes());
@@ -112,21 +112,21 @@ final class Directories {
     }
 
     /** The nodes whose directories the operator has given up. */
-    SortedSet<Integer> lostNodes() {
-        SortedSet<Integer> ids = absentNodes();
+    Set<Integer> lostNodes() {
+        Set<Integer> ids = absentNodes();
         ids.retainAll(options.withoutNodes());
         return ids;
     }
 
     /** The nodes whose directories must be added before the cluster is written. */
-    SortedSet<Integer> awaitedNodes() {
-        SortedSet<Integer> ids = absentNodes();
+    Set<Integer> awaitedNodes() {
+        Set<Integer> ids = absentNodes();
         ids.removeAll(options.withoutNodes());
         return ids;
     }
 
-    private SortedSet<Integer> absentNodes() {
-        SortedSet<Integer> ids = nodes();
+    private Set<Integer> absentNodes() {
+        Set<Integer> ids = nodes();
         all.forEach(one -> ids.remove(one.nodeId()));
         return ids;
     }

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -61,8 +61,8 @@ final class TopicPlan {
         return stored;
     }
 
-    SortedSet<Integer> holders() {
-        SortedSet<Integer> nodes = new TreeSet<>();
+    Set<Integer> holders() {
+        Set<Integer> nodes = new TreeSet<>();
         holders.values().forEach(nodes::addAll);
         return nodes;
     }
