@@ -3,6 +3,7 @@ package io.rowlock.broker;
 import io.rowlock.broker.cluster.ClusterMetadata;
 import io.rowlock.broker.cluster.Departure;
 import io.rowlock.broker.cluster.Elections;
+import io.rowlock.broker.cluster.LeaderlessReporter;
 import io.rowlock.broker.cluster.LeadershipStore;
 import io.rowlock.broker.cluster.Membership;
 import io.rowlock.broker.cluster.PeerWatch;
@@ -21,6 +22,7 @@ final class ClusterDuties {
     private final Elections elections;
     private final PreferredLeaders preferredLeaders;
     private final UncleanElections uncleanElections;
+    private final LeaderlessReporter leaderless;
     private final ClusterMetadata metadata;
     private final Departure departure;
 
@@ -45,6 +47,7 @@ final class ClusterDuties {
                 membership, store, metadata::image, settings, ports.clock(), ports.scheduler(), ports.random());
         uncleanElections =
                 new UncleanElections(membership, store, metadata::image, settings, ports.clock(), ports.scheduler());
+        leaderless = new LeaderlessReporter(ports.scheduler());
         this.metadata = metadata;
         departure = new Departure(membership, store, metadata::image, served, ports.scheduler());
     }
@@ -53,6 +56,7 @@ final class ClusterDuties {
         elections.start();
         preferredLeaders.start();
         metadata.addListener(uncleanElections);
+        metadata.addListener(leaderless);
     }
 
     /** See {@link Elections#isCutOff}. */
@@ -93,5 +97,6 @@ final class ClusterDuties {
         elections.close();
         preferredLeaders.close();
         uncleanElections.close();
+        leaderless.close();
     }
 }

@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.NodeState;
 import io.rowlock.broker.cluster.PartitionInfo;
 import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.log.ForeignDirectories;
 import io.rowlock.ports.Disk;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -21,7 +22,7 @@ import java.util.UUID;
 /** What a cluster of one node knows of itself, in a file of its data directory. */
 final class ClusterFile {
 
-    private static final String NAME = "embedded-cluster";
+    private static final String NAME = ForeignDirectories.EMBEDDED_FILE;
     /** Every data directory has it, whoever made it. */
     private static final String IDENTITY = "meta.properties";
 

@@ -7,10 +7,13 @@ import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.group.GroupStore;
 import io.rowlock.broker.group.InMemoryGroupStore;
 import io.rowlock.log.DirectoryLockedException;
+import io.rowlock.log.ForeignDirectories;
+import io.rowlock.log.ForeignDirectoryException;
 import io.rowlock.log.LogDirectory;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Disk;
+import io.rowlock.ports.PermissionRepairingDisk;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.RealDisk;
 import java.io.IOException;
@@ -26,7 +29,7 @@ final class KeptStorage implements Storage {
     private final Path root;
     private final Clock clock;
     private final RandomSource random;
-    private final Disk disk = new RealDisk();
+    private final Disk disk;
     private final ClusterFile clusterFile;
     private final OffsetsFile offsetsFile;
 
@@ -34,6 +37,7 @@ final class KeptStorage implements Storage {
         this.root = root;
         this.clock = clock;
         this.random = random;
+        this.disk = new PermissionRepairingDisk(new RealDisk(), root);
         Disk unsynced = new UnsyncedDisk(disk);
         this.clusterFile = new ClusterFile(unsynced, root);
         this.offsetsFile = new OffsetsFile(unsynced, root);
@@ -41,11 +45,14 @@ final class KeptStorage implements Storage {
 
     @Override
     public LogDirectory open(Parts parts) throws IOException {
-        ClusterFile.claim(disk, root);
         try {
+            ForeignDirectories.reject(disk, root);
+            ClusterFile.claim(disk, root);
             LogDirectory directory = LogDirectory.open(new LogEnvironment(disk, clock, random), root);
             parts.add(directory);
             return directory;
+        } catch (ForeignDirectoryException e) {
+            throw new EmbeddedBrokerException(String.valueOf(e.getMessage()), e);
         } catch (DirectoryLockedException e) {
             throw new EmbeddedBrokerException("The directory " + root + " is in use by another broker", e);
         }

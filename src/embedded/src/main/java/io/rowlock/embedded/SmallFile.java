@@ -58,7 +58,8 @@ final class SmallFile {
             }
             return content.read(in);
         } catch (EOFException | UTFDataFormatException e) {
-            throw new EmbeddedBrokerException(path + " is damaged: delete its directory, or name another one", e);
+            throw new EmbeddedBrokerException(
+                    path + " is damaged: restore it from a backup, or name another directory", e);
         }
     }
 

@@ -83,6 +83,17 @@ class StartAndCloseTest {
         assertThat(temporaryDirectories()).isEmpty();
     }
 
+    @Test
+    void aLogDirectoryOfKafkaIsRejectedUnchanged(@TempDir Path directory) throws IOException {
+        Path segment = Files.createDirectory(directory.resolve("orders-0")).resolve("00000000000000000000.log");
+        Files.writeString(segment, "records");
+        assertThatThrownBy(
+                        () -> EmbeddedBroker.builder().dataDirectory(directory).start())
+                .isInstanceOf(EmbeddedBrokerException.class)
+                .hasMessageContainingAll("Apache Kafka", "migrating-from-kafka.md");
+        assertThat(directory.toFile().list()).containsExactly("orders-0");
+    }
+
     /** Its topics are in PostgreSQL: an embedded broker would find none, and might take their names. */
     @Test
     void theDirectoryOfANodeIsRefused(@TempDir Path directory) throws IOException {

@@ -42,7 +42,8 @@ final class CheckpointFile {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             for (int i = 2; i < lines.length; i++) {
                 String[] fields = lines[i].split(" ");
-                offsets.put(new TopicPartition(fields[0], Integer.parseInt(fields[1])), Long.parseLong(fields[2]));
+                TopicPartition partition = new TopicPartition(fields[0], Integer.parseInt(fields[1]));
+                offsets.put(partition, Math.max(0, Long.parseLong(fields[2])));
             }
             return offsets;
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {

@@ -27,10 +27,10 @@ public final class CorruptLogException extends IOException {
 
     /** What an operator can do: one sentence or two. */
     public String advice() {
-        return "Restore the partition's directory from a replica or a backup. Or give up everything in it from there on: stop the"
-                + " node, cut that file (truncate -s " + position + "), set the last number of the partition's line in"
-                + " recovery-point-offset-checkpoint in the data directory to 0, and start; later segments of the partition are"
-                + " then deleted.";
+        return "Stop the node and copy the partition's directory to a safe place. Then restore it from a replica or a backup. Without"
+                + " either, the log can end at this position, without its later records and segments: truncate that file"
+                + " (truncate -s " + position + "), and set the last number of the partition's line in"
+                + " recovery-point-offset-checkpoint in the data directory to 0.";
     }
 
     /** Where the first bytes stand that make no sense. */

@@ -8,6 +8,7 @@ import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's data directory: its lock, its identity, and the checkpoints from which its logs are opened. The files have
@@ -28,7 +30,6 @@ public final class LogDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());
 
     private static final String LOCK = ".lock";
-    private static final String META = "meta.properties";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
     private static final String LOG_STARTS = "log-start-offset-checkpoint";
@@ -56,6 +57,8 @@ public final class LogDirectory implements AutoCloseable {
     private final OffsetCheckpoint cleaned;
     private final OffsetCheckpoint highWatermarks;
     private final SpareSpace spare;
+    private final PartitionInventory inventory;
+    private final List<MissingLog> missingLogs;
 
     /** The logs that were opened since: the clean shutdown says nothing of them any more. */
     private final Set<TopicPartition> opened = new HashSet<>();
@@ -91,6 +94,8 @@ public final class LogDirectory implements AutoCloseable {
         this.cleaned = cleaned;
         this.highWatermarks = highWatermarks;
         this.spare = spare;
+        this.inventory = PartitionInventory.read(disk, root);
+        this.missingLogs = inventory.removeMissing(recoveryPoints, logStarts, cleanShutdownEpoch.isPresent());
     }
 
     /**
@@ -98,17 +103,19 @@ public final class LogDirectory implements AutoCloseable {
      * read and removed: from now on only the checkpoints count.
      *
      * @throws DirectoryLockedException if another process has it
+     * @throws ForeignDirectoryException if it holds logs of another broker
      */
     public static LogDirectory open(LogEnvironment environment, Path root) throws IOException {
         Disk disk = environment.disk();
+        ForeignDirectories.reject(disk, root);
         createDurably(disk, root.toAbsolutePath());
         Disk.DiskLock lock = disk.tryLock(root.resolve(LOCK));
         if (lock == null) {
             throw new DirectoryLockedException(root);
         }
         try {
-            boolean isNew = !disk.exists(root.resolve(META));
-            UUID id = loadId(environment, root);
+            boolean isNew = !disk.exists(root.resolve(DirectoryId.FILE));
+            UUID id = DirectoryId.load(environment, root);
             OptionalLong cleanEpoch = readCleanShutdown(disk, root);
             PageCacheMark pageCache = PageCacheMark.read(disk, root, isNew || cleanEpoch.isPresent());
             removeCleanShutdown(disk, root);
@@ -119,8 +126,12 @@ public final class LogDirectory implements AutoCloseable {
                     id,
                     cleanEpoch,
                     pageCache,
-                    OffsetCheckpoint.load(disk, root.resolve(RECOVERY_POINTS)),
-                    OffsetCheckpoint.load(disk, root.resolve(LOG_STARTS)),
+                    loadDispensable(
+                            disk, root.resolve(RECOVERY_POINTS), "After a crash, every log is checked from its start"),
+                    loadDispensable(
+                            disk,
+                            root.resolve(LOG_STARTS),
+                            "Each log starts with its first segment, so records deleted from that segment are readable again"),
                     loadDispensable(disk, root.resolve(CLEANED), "Compaction starts from the beginning of each log"),
                     loadDispensable(
                             disk,
@@ -149,31 +160,13 @@ public final class LogDirectory implements AutoCloseable {
         disk.syncDirectory(directory);
     }
 
-    private static UUID loadId(LogEnvironment environment, Path root) throws IOException {
-        Path file = root.resolve(META);
-        String key = "directory.id=";
-        try {
-            for (String line : new String(environment.disk().readAll(file), StandardCharsets.UTF_8).split("\n")) {
-                UUID id = line.startsWith(key) ? TopicIds.decode(line.substring(key.length())) : null;
-                if (id != null) {
-                    return id;
-                }
-            }
-        } catch (NoSuchFileException missing) {
-            UUID id = environment.random().uuid();
-            String text = "version=1\n" + key + TopicIds.encode(id) + "\n";
-            environment.disk().replace(file, text.getBytes(StandardCharsets.UTF_8));
-            return id;
-        }
-        throw new CorruptLogException(file, 0, "it names no directory.id");
-    }
-
     /** What it says can be found out again: a damaged one only costs time. */
     private static OffsetCheckpoint loadDispensable(Disk disk, Path file, String consequence) throws IOException {
         try {
             return OffsetCheckpoint.load(disk, file);
-        } catch (CorruptLogException e) {
-            LOG.log(System.Logger.Level.WARNING, "{0}. {1}.", e.getMessage(), consequence);
+        } catch (CorruptLogException | AccessDeniedException e) {
+            String problem = e instanceof CorruptLogException ? e.getMessage() : file + " is not readable";
+            LOG.log(System.Logger.Level.WARNING, "{0}. {1}.", problem, consequence);
             return OffsetCheckpoint.empty(disk, file);
         }
     }
@@ -189,7 +182,7 @@ public final class LogDirectory implements AutoCloseable {
         String text;
         try {
             text = new String(disk.readAll(root.resolve(CLEAN_SHUTDOWN)), StandardCharsets.UTF_8);
-        } catch (NoSuchFileException missing) {
+        } catch (NoSuchFileException | AccessDeniedException unusable) {
             return OptionalLong.empty();
         }
         String digits = text.replaceAll("(?s).*\"brokerEpoch\":\\s*(-?\\d+).*", "$1");
@@ -232,6 +225,11 @@ public final class LogDirectory implements AutoCloseable {
         return pageCache.mayLack();
     }
 
+    /** The logs whose files were removed since the last process. The cluster must know of them before any log is opened. */
+    public List<MissingLog> missingLogs() {
+        return missingLogs;
+    }
+
     /** To be called once the cluster counts with what {@link #mayLack()} says, so that it is not told again. */
     public void noteLossTold() throws IOException {
         pageCache.settle();
@@ -251,13 +249,25 @@ public final class LogDirectory implements AutoCloseable {
     public Map<TopicPartition, UUID> partitions() throws IOException {
         Map<TopicPartition, UUID> found = new HashMap<>();
         for (String name : disk.list(root)) {
-            TopicPartition partition = name.endsWith(LogFiles.DELETED_DIRECTORY) ? null : TopicPartition.parse(name);
-            UUID topicId = partition == null ? null : PartitionMetadata.read(disk, root.resolve(name));
+            TopicPartition partition = TopicPartition.parse(name);
+            UUID topicId = partition == null ? null : topicIdOnDisk(partition);
             if (partition != null && topicId != null) {
                 found.put(partition, topicId);
             }
         }
         return found;
+    }
+
+    private @Nullable UUID topicIdOnDisk(TopicPartition partition) throws IOException {
+        try {
+            return PartitionMetadata.read(disk, root.resolve(partition.directoryName()));
+        } catch (CorruptLogException damaged) {
+            return listedTopicId(partition);
+        }
+    }
+
+    private synchronized @Nullable UUID listedTopicId(TopicPartition partition) {
+        return inventory.topicId(partition);
     }
 
     /**
@@ -295,6 +305,7 @@ public final class LogDirectory implements AutoCloseable {
         caseConflicts.claim(partition);
         LogOpening opening;
         synchronized (this) {
+            rewriteInventoryIfDue();
             logStarts.prepareFor(partition);
             recoveryPoints.prepareFor(partition);
             cleaned.prepareFor(partition);
@@ -306,12 +317,58 @@ public final class LogDirectory implements AutoCloseable {
                     (recoveryPoint, logStart) -> lower(Map.of(partition, recoveryPoint), Map.of(partition, logStart)),
                     CUTS_PER_LOG * openings++);
         }
-        PartitionLog log = PartitionLog.open(
-                environment, root.resolve(partition.directoryName()), topicId, config, producerConfig, opening);
+        Path directory = root.resolve(partition.directoryName());
+        PartitionLog log;
+        try {
+            log = PartitionLog.open(environment, directory, topicId, config, producerConfig, opening);
+        } catch (InconsistentTopicIdException e) {
+            if (topicId.equals(listedTopicId(partition))) {
+                // Setting the other topic's files aside would restart this partition at offset 0.
+                throw new IOException(e.getMessage() + ". The partition's own directory was replaced: put it back", e);
+            }
+            throw e;
+        } catch (CorruptLogException e) {
+            if (!e.file().endsWith(LogFiles.METADATA) || !topicId.equals(listedTopicId(partition))) {
+                throw e;
+            }
+            LOG.log(System.Logger.Level.WARNING, "{0}. It is written again.", e.getMessage());
+            disk.deleteIfExists(e.file());
+            log = PartitionLog.open(environment, directory, topicId, config, producerConfig, opening);
+        }
+        rejectGaps(partition, log);
         synchronized (this) {
             logs.put(partition, log);
+            inventory.put(partition, topicId, log.view().segmentCount());
         }
         return log;
+    }
+
+    /** Closes the log and throws if segments were removed from its middle. */
+    private void rejectGaps(TopicPartition partition, PartitionLog log) throws IOException {
+        synchronized (this) {
+            if (!inventory.hadMoreSegments(partition, log.view().segmentCount())) {
+                return;
+            }
+        }
+        try {
+            SegmentGaps.requireNone(disk, log.directory(), log.view());
+        } catch (IOException e) {
+            log.close(false);
+            throw e;
+        }
+    }
+
+    /** A recovery point without a line in the inventory would count for the next topic of that name, so it goes first. */
+    private void rewriteInventoryIfDue() throws IOException {
+        if (inventory.needsRewrite()) {
+            try {
+                recoveryPoints.writeIfAnyForgotten();
+            } catch (DiskFullException e) {
+                LOG.log(System.Logger.Level.DEBUG, "The inventory is rewritten once the disk has space", e);
+                return;
+            }
+            inventory.rewrite();
+        }
     }
 
     /**
@@ -345,10 +402,16 @@ public final class LogDirectory implements AutoCloseable {
             highWatermarks.put(partition, checkpoint.highWatermark());
             // The checkpoint may be from before the log start was raised; only lower() takes it back.
             logStarts.raise(partition, checkpoint.logStartOffset());
+            PartitionLog log = logs.get(partition);
+            UUID topicId = inventory.topicId(partition);
+            if (log != null && topicId != null) {
+                inventory.put(partition, topicId, log.view().segmentCount());
+            }
         });
         logStarts.write();
         recoveryPoints.write();
         highWatermarks.write();
+        rewriteInventoryIfDue();
         spare.keep((long) opened.size() * CHECKPOINT_LINE_BYTES);
     }
 
@@ -456,6 +519,7 @@ public final class LogDirectory implements AutoCloseable {
         cleaned.forget(partition);
         highWatermarks.forget(partition);
         logs.remove(partition);
+        inventory.remove(partition);
     }
 
     private void purge(Path deletedDirectory) throws IOException {
@@ -468,12 +532,18 @@ public final class LogDirectory implements AutoCloseable {
     private void purgeLeftovers() throws IOException {
         List<Path> leftovers = new ArrayList<>();
         Set<String> names = new HashSet<>(disk.list(root));
+        for (MissingLog missing : missingLogs) {
+            // A directory that is still there retains its log start offset.
+            recoveryPoints.forget(missing.partition());
+            cleaned.forget(missing.partition());
+            highWatermarks.forget(missing.partition());
+        }
         recoveryPoints.forgetAllBut(names);
         logStarts.forgetAllBut(names);
         cleaned.forgetAllBut(names);
         highWatermarks.forgetAllBut(names);
         for (String name : names) {
-            if (name.endsWith(LogFiles.DELETED_DIRECTORY)) {
+            if (LogFiles.isDeletedDirectory(name)) {
                 leftovers.add(root.resolve(name));
             }
         }

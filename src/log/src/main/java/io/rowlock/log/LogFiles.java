@@ -1,6 +1,7 @@
 package io.rowlock.log;
 
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Kafka's names for the files of a partition. */
 final class LogFiles {
@@ -26,7 +27,15 @@ final class LogFiles {
 
     private static final int DIGITS = 20;
 
+    private static final Pattern DELETED_PARTITION = Pattern.compile(".+-\\d+\\.[0-9a-f]+" + DELETED_DIRECTORY);
+
     private LogFiles() {}
+
+    /** Whether a deleted partition's directory has this name. An operator's {@code to-delete} does not count. */
+    static boolean isDeletedDirectory(String name) {
+        return name.endsWith(DELETED_DIRECTORY)
+                && DELETED_PARTITION.matcher(name).matches();
+    }
 
     static Path log(Path directory, long baseOffset) {
         return file(directory, baseOffset, LOG);

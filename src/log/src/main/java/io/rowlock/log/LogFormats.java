@@ -54,7 +54,7 @@ public final class LogFormats {
 
     /** Whether a directory of this name waits to be removed, as that of a deleted partition. */
     public static boolean isDeleted(String directoryName) {
-        return directoryName.endsWith(LogFiles.DELETED_DIRECTORY);
+        return LogFiles.isDeletedDirectory(directoryName);
     }
 
     /** Whether a directory of this name was moved aside, because its partition belongs to no topic that was known then. */

@@ -75,6 +75,15 @@ final class LogRecovery {
             return fresh(opening.logStartOffset());
         }
         long logStart = Math.max(opening.logStartOffset(), bases.get(0));
+        if (opening.cleanShutdown() && logStart > opening.logStartOffset()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} starts at offset {1}, but its checkpoint says {2}. If its first segments were removed, their records"
+                            + " are lost to this replica.",
+                    directory,
+                    Long.toString(logStart),
+                    Long.toString(opening.logStartOffset()));
+        }
         if (epochs.isEmpty() || (epochs.firstStart() > logStart && firstBatchOffset(bases) < epochs.firstStart())) {
             // The log began later when the epochs were written, and the crash came before that was checkpointed.
             epochs = LeaderEpochs.NONE;
@@ -133,7 +142,10 @@ final class LogRecovery {
                 requireRecoveryPoint(loaded);
                 return loaded;
             }
-            boolean gap = !isLast && bases.get(i + 1) > trustedOffset && loaded.nextOffset() < bases.get(i + 1);
+            boolean gap = !isLast && loaded.nextOffset() < bases.get(i + 1);
+            if (gap && loaded.problem() == null && loaded.nextOffset() < trustedOffset) {
+                throw SegmentGaps.gap(directory, base, loaded.segment().size(), loaded.nextOffset(), bases.get(i + 1));
+            }
             if (loaded.problem() != null || gap) {
                 List<Long> later = bases.subList(i + 1, bases.size());
                 judge(loaded);
@@ -169,7 +181,7 @@ final class LogRecovery {
     }
 
     private void requireRecoveryPoint(SegmentLoader.Loaded loaded) throws IOException {
-        if (!opening.cleanShutdown() && loaded.nextOffset() < opening.recoveryPoint()) {
+        if (loaded.nextOffset() < opening.recoveryPoint()) {
             throw new CorruptLogException(
                     loaded.segment().file().path(),
                     loaded.segment().size(),

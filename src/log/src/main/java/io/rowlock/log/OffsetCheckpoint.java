@@ -42,6 +42,19 @@ final class OffsetCheckpoint {
         return offsets.getOrDefault(partition, 0L);
     }
 
+    /** The partitions whose offset is above 0. */
+    Set<TopicPartition> aboveZero() {
+        Set<TopicPartition> partitions = new HashSet<>(offsets.keySet());
+        partitions.removeIf(partition -> get(partition) == 0);
+        return partitions;
+    }
+
+    void writeIfAnyForgotten() throws IOException {
+        if (!forgotten.isEmpty()) {
+            write();
+        }
+    }
+
     /** Takes effect on disk with the next {@link #write()}. */
     void put(TopicPartition partition, long offset) {
         offsets.put(partition, offset);

@@ -3,6 +3,7 @@ package io.rowlock.log;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ import java.util.UUID;
  */
 final class PageCacheMark {
 
-    private static final String FILE = "page-cache-id";
+    static final String FILE = "page-cache-id";
     /** In the place of topics, which stand below the page cache, one a line. */
     private static final String ALL = "*";
 
@@ -61,6 +62,9 @@ final class PageCacheMark {
                     .toList();
         } catch (NoSuchFileException missing) {
             return List.of();
+        } catch (AccessDeniedException unreadable) {
+            // The worst case: another page cache, in which every topic was acknowledged unsynced.
+            return List.of("", ALL);
         }
     }
 

@@ -5,6 +5,7 @@ import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
@@ -34,8 +35,10 @@ final class SpareSpace {
     static SpareSpace open(Disk disk, Path root) throws IOException {
         SpareSpace spare = new SpareSpace(disk, root);
         if (disk.exists(spare.file)) {
-            try (DiskFile open = disk.openForRead(spare.file)) {
+            try (DiskFile open = disk.openOrCreate(spare.file)) {
                 spare.bytes = open.size();
+            } catch (AccessDeniedException ofAnotherUser) {
+                disk.deleteIfExists(spare.file);
             }
         }
         spare.keep(1);

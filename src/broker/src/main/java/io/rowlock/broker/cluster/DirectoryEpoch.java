@@ -4,6 +4,7 @@ import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -19,7 +20,7 @@ public final class DirectoryEpoch {
     private static final System.Logger LOG = System.getLogger(DirectoryEpoch.class.getName());
 
     private static final String FILE = "broker-epoch";
-    private static final long UNKNOWN = -1;
+    private static final long UNKNOWN = NodeRegistration.UNKNOWN_EPOCH;
 
     private final Disk disk;
     private final Path directory;
@@ -39,8 +40,10 @@ public final class DirectoryEpoch {
     public static DirectoryEpoch open(Disk disk, Path directory) throws IOException {
         long noted = UNKNOWN;
         try {
-            noted = Long.parseLong(new String(disk.readAll(directory.resolve(FILE)), StandardCharsets.UTF_8).strip());
-        } catch (NoSuchFileException | NumberFormatException nothingToTell) {
+            String text = new String(disk.readAll(directory.resolve(FILE)), StandardCharsets.UTF_8);
+            // A truncated number would pass for the epoch of an older copy.
+            noted = text.matches("[1-9]\\d{0,17}\\R") ? Long.parseLong(text.strip()) : UNKNOWN;
+        } catch (NoSuchFileException | AccessDeniedException nothingToTell) {
             // As a new directory.
         }
         return new DirectoryEpoch(disk, directory, noted);
@@ -48,6 +51,11 @@ public final class DirectoryEpoch {
 
     synchronized boolean isKnown() {
         return noted != UNKNOWN;
+    }
+
+    /** The broker epoch of the directory's last registration, if it {@linkplain #isKnown is known}. */
+    synchronized long last() {
+        return noted;
     }
 
     /** Whether a node that the cluster knows had the directory after this copy of it was made. */

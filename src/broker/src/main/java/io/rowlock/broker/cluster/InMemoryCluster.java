@@ -90,6 +90,9 @@ final class InMemoryCluster implements LeadershipDecisions.Nodes {
     /** Of partitions without any in-sync replica, the one that was last, where it may have most of what was acknowledged. */
     private final Map<PartitionId, Integer> lastInSync = new HashMap<>();
 
+    /** By partition and node id. */
+    private final Map<Map.Entry<PartitionId, Integer>, DisplacedReplica> displaced = new HashMap<>();
+
     private final InMemorySilences silences = new InMemorySilences();
     private final TreeMap<Long, Change> changes = new TreeMap<>();
     private Change pending = new Change();
@@ -176,6 +179,7 @@ final class InMemoryCluster implements LeadershipDecisions.Nodes {
         Map<Integer, Lease> oldLeases = Map.copyOf(leases);
         Map<UUID, TopicInfo> oldTopics = Map.copyOf(topics);
         Map<PartitionId, Integer> oldLastInSync = Map.copyOf(lastInSync);
+        Map<Map.Entry<PartitionId, Integer>, DisplacedReplica> oldDisplaced = Map.copyOf(displaced);
         TreeMap<Long, Change> oldChanges = new TreeMap<>(changes);
         BrokerOverrides oldOverrides = brokerOverrides;
         long oldVersion = version;
@@ -188,6 +192,7 @@ final class InMemoryCluster implements LeadershipDecisions.Nodes {
             topicsByCollisionName.clear();
             oldTopics.values().forEach(this::store);
             replace(lastInSync, oldLastInSync);
+            replace(displaced, oldDisplaced);
             replace(changes, oldChanges);
             brokerOverrides = oldOverrides;
             version = oldVersion;
@@ -301,6 +306,7 @@ final class InMemoryCluster implements LeadershipDecisions.Nodes {
         pending.topics.remove(id);
         pending.deleted.add(id);
         lastInSync.keySet().removeIf(partition -> partition.topicId().equals(id));
+        displaced.keySet().removeIf(replica -> replica.getKey().topicId().equals(id));
         return true;
     }
 
@@ -360,6 +366,25 @@ final class InMemoryCluster implements LeadershipDecisions.Nodes {
     /** The node has none of its data any more. */
     void forgetLastInSync(int nodeId) {
         lastInSync.values().removeIf(last -> last == nodeId);
+    }
+
+    void putDisplaced(PartitionId partition, int nodeId, DisplacedReplica replica) {
+        displaced.put(Map.entry(partition, nodeId), replica);
+    }
+
+    /** Removes and returns the record of a replica in that directory; null if there is none. */
+    @Nullable
+    DisplacedReplica takeDisplaced(PartitionId partition, int nodeId, UUID directoryId) {
+        DisplacedReplica replica = displaced.get(Map.entry(partition, nodeId));
+        return replica != null && replica.directoryId().equals(directoryId)
+                ? displaced.remove(Map.entry(partition, nodeId))
+                : null;
+    }
+
+    Map<String, UUID> topicIdsByName() {
+        Map<String, UUID> ids = new HashMap<>();
+        topics.values().forEach(topic -> ids.put(topic.name(), topic.id()));
+        return ids;
     }
 
     // Settings

@@ -34,15 +34,54 @@ final class InMemoryNodes {
         cluster.put(new NodeInfo(id, epoch, node.directoryId(), node.rack(), node.endpoints(), NodeState.ACTIVE));
         cluster.put(id, Lease.given(epoch, cluster.now(), node.leaseTtl()));
         refusals.remove(id);
-        if (!sameDirectory) {
+        Set<PartitionId> missing = node.missingPartitions(cluster.topicIdsByName());
+        if (known != null && !sameDirectory) {
             cluster.forgetLastInSync(id);
-            cluster.mapPartitions((topic, p) -> PartitionRules.dataLost(p, id, cluster::isActive));
+            cluster.mapPartitions((topic, p) -> displace(new PartitionId(topic, p.index()), p, known));
+            cluster.mapPartitions((topic, p) -> restore(new PartitionId(topic, p.index()), p, node, missing));
         } else {
+            missing.forEach(partition -> dropMissing(partition, id));
             cluster.mapPartitions((topic, p) -> node.mayLackOf(topic)
                     ? uncleanlyReturned(new PartitionId(topic, p.index()), p, id)
                     : PartitionRules.returned(p, id, cluster::isActive));
         }
         return new RegistrationResult.Registered(cluster.clusterId(), epoch, cluster.nextVersion());
+    }
+
+    private PartitionInfo displace(PartitionId id, PartitionInfo p, NodeInfo previous) {
+        PartitionInfo next = PartitionRules.dataLost(p, previous.id(), cluster::isActive);
+        if (!next.equals(p) && next.leader() == PartitionInfo.NO_LEADER) {
+            cluster.putDisplaced(
+                    id,
+                    previous.id(),
+                    new DisplacedReplica(previous.directoryId(), previous.brokerEpoch(), next.leaderEpoch()));
+        }
+        return next;
+    }
+
+    private PartitionInfo restore(PartitionId id, PartitionInfo p, NodeRegistration node, Set<PartitionId> missing) {
+        DisplacedReplica replica = cluster.takeDisplaced(id, node.nodeId(), node.directoryId());
+        if (replica == null || missing.contains(id) || !replica.missedNothing(p, node.nodeId())) {
+            return p;
+        }
+        if (replica.isIntact(node, id.topicId())) {
+            cluster.forgetLastInSync(id);
+            return DisplacedReplica.restore(p, node.nodeId());
+        }
+        if (p.inSyncReplicas().isEmpty()) {
+            cluster.setLastInSync(id, node.nodeId());
+        }
+        return p;
+    }
+
+    private void dropMissing(PartitionId id, int nodeId) {
+        PartitionInfo p = cluster.partition(id);
+        if (p != null) {
+            cluster.put(id.topicId(), PartitionRules.dataLost(p, nodeId, cluster::isActive));
+        }
+        if (cluster.lastInSync(id) == nodeId) {
+            cluster.forgetLastInSync(id);
+        }
     }
 
     private PartitionInfo uncleanlyReturned(PartitionId id, PartitionInfo p, int nodeId) {

@@ -149,6 +149,11 @@ public final class LeadershipDecisions {
         return silence == null ? p : silence.relieve(p);
     }
 
+    /** Removes a node that registers without the partition's log from the ISR and the ELR. Returns {@code p} if it is in neither. */
+    public PartitionInfo logMissing(int nodeId, PartitionInfo p) {
+        return PartitionRules.dataLost(p, nodeId, nodes::isActive);
+    }
+
     /**
      * What a node says of a replica of its own. Answers the partition itself where nothing changes.
      */

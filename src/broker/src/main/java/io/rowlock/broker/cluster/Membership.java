@@ -52,6 +52,8 @@ public final class Membership {
     private final OutageReport outage;
     /** Found out by this process, which no registration has been told of for certain. */
     private volatile boolean olderCopy;
+    /** The directory's last broker epoch, while the cluster knows this node with another directory. */
+    private volatile long returningFrom = NodeRegistration.UNKNOWN_EPOCH;
 
     private final LongAdder renewals = new LongAdder();
     private final LongAdder failedRenewals = new LongAdder();
@@ -98,7 +100,7 @@ public final class Membership {
             return awaited;
         }
         CompletableFuture<RegistrationResult> asked = lookForOlderCopy()
-                .thenCompose(looked -> register(olderCopy ? node.ofOlderCopy() : node))
+                .thenCompose(looked -> register(olderCopy ? node.ofOlderCopy() : node.returningFrom(returningFrom)))
                 .toCompletableFuture();
         joining = asked;
         return asked;
@@ -107,11 +109,14 @@ public final class Membership {
     /** Before the first registration, which makes all directories look as old as the cluster. */
     private CompletionStage<Void> lookForOlderCopy() {
         DirectoryEpoch noted = directory;
-        if (olderCopy || noted == null || !noted.isKnown()) {
+        if (olderCopy || isReturning() || noted == null || !noted.isKnown()) {
             return CompletableFuture.completedFuture(null);
         }
         return store.changesSince(0).thenAccept(all -> {
-            if (all.nodes().stream().anyMatch(known -> isThisDirectory(known) && noted.isOlderThan(known))) {
+            if (all.nodes().stream().anyMatch(known -> known.id() == node.nodeId() && !isThisDirectory(known))) {
+                // Only the store can tell whether this is an older copy of the directory that left.
+                returningFrom = noted.last();
+            } else if (all.nodes().stream().anyMatch(known -> isThisDirectory(known) && noted.isOlderThan(known))) {
                 olderCopy = true;
                 LOG.log(
                         System.Logger.Level.WARNING,
@@ -122,6 +127,10 @@ public final class Membership {
         });
     }
 
+    private boolean isReturning() {
+        return returningFrom != NodeRegistration.UNKNOWN_EPOCH;
+    }
+
     private boolean isThisDirectory(NodeInfo known) {
         return known.id() == node.nodeId() && known.directoryId().equals(node.directoryId());
     }
@@ -130,7 +139,7 @@ public final class Membership {
         DirectoryEpoch noted = directory;
         try {
             // An older copy stays one until the store has heard of it, whatever becomes of this process.
-            if (noted != null && !olderCopy) {
+            if (noted != null && !olderCopy && !isReturning()) {
                 noted.forget();
             }
         } catch (UncheckedIOException e) {
@@ -140,6 +149,7 @@ public final class Membership {
         return Questions.ask(() -> store.register(registration)).thenApply(result -> {
             if (result instanceof RegistrationResult.Registered registered) {
                 olderCopy = false;
+                returningFrom = NodeRegistration.UNKNOWN_EPOCH;
                 // First of all: the lease runs already, and a slow disk takes longer than that.
                 begin(registered, askedAt);
                 if (noted != null) {

@@ -150,6 +150,17 @@ final class PartitionRules {
         return next.withStandby(next.standby().without(lost));
     }
 
+    /** A {@link DisplacedReplica} is back with all acknowledged records, and the partition has no leader. */
+    static PartitionInfo restored(PartitionInfo p, int nodeId) {
+        List<Integer> inSync = new ArrayList<>(p.inSyncReplicas());
+        inSync.add(nodeId);
+        // The rest of the ISR is down or offline. It stays eligible, as when a node returns.
+        return p.offlineReplicas().contains(nodeId)
+                ? p.withInSync(inSync)
+                : p.withStandby(p.standby().promising(Math.max(p.standby().minInSync(), inSync.size())))
+                        .withLeader(nodeId, List.of(nodeId));
+    }
+
     /** A node is about to stop: it leaves what somebody else can have. */
     static PartitionInfo handedOver(PartitionInfo p, int nodeId, IntPredicate live) {
         if (p.leader() == PartitionInfo.NO_LEADER || !p.inSyncReplicas().contains(nodeId)) {

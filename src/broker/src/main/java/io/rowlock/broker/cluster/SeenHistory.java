@@ -4,6 +4,7 @@ import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -53,8 +54,12 @@ public final class SeenHistory implements HistoryWitness {
     public static SeenHistory open(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         try {
+            String text = new String(disk.readAll(file), StandardCharsets.UTF_8);
             Properties values = new Properties();
-            values.load(new StringReader(new String(disk.readAll(file), StandardCharsets.UTF_8)));
+            values.load(new StringReader(text));
+            if (!text.endsWith("\n") || !values.containsKey("nodes")) {
+                throw new IllegalArgumentException("it is incomplete");
+            }
             return new SeenHistory(
                     disk,
                     file,
@@ -63,8 +68,13 @@ public final class SeenHistory implements HistoryWitness {
                     Boolean.parseBoolean(values.getProperty(SNAPSHOT_MAINTAINED)));
         } catch (NoSuchFileException missing) {
             return new SeenHistory(disk, file, null, Set.of(), false);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is damaged: delete it if PostgreSQL was not restored to an older state", e);
+        } catch (IllegalArgumentException | AccessDeniedException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} is damaged or unreadable, and is written again. This node cannot tell whether PostgreSQL was restored"
+                            + " to an older state while the node was stopped.",
+                    file);
+            return new SeenHistory(disk, file, null, Set.of(), false);
         }
     }
 

@@ -74,7 +74,7 @@ public final class UncleanElections implements ClusterMetadata.Listener {
         }
     }
 
-    private static boolean isLeaderless(TopicInfo topic) {
+    static boolean isLeaderless(TopicInfo topic) {
         for (PartitionInfo partition : topic.partitions()) {
             if (partition.leader() == PartitionInfo.NO_LEADER) {
                 return true;

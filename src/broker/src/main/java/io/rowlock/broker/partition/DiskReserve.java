@@ -215,7 +215,7 @@ public final class DiskReserve {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The disk of {0} has {1} left, and {2} are kept in reserve (rowlock.log.disk-reserve): produce and new"
-                            + " topics are refused until {3} are free. Delete records or topics, or add space.",
+                            + " topics are refused until {3} are free. Add space, or reassign partitions to other nodes.",
                     directory,
                     mebibytes(free),
                     mebibytes(reserveBytes),

@@ -524,7 +524,7 @@ public final class Partition {
             LOG.log(
                     System.Logger.Level.ERROR,
                     "Partition {0} is offline: the disk is too full to open its log: {1}. It is opened once there is space:"
-                            + " delete records or topics, or add some.",
+                            + " add some, or reassign partitions to other nodes.",
                     key,
                     cause.getMessage());
             end(Status.OFFLINE, "the partition is offline on this node: its disk is full");

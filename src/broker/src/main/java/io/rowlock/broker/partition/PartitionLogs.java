@@ -2,8 +2,6 @@ package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.log.CompactionInput;
 import io.rowlock.log.InconsistentTopicIdException;
@@ -129,34 +127,16 @@ public final class PartitionLogs {
             Path aside = directory.setAside(name);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0}. It was moved to {1} to make room for the topic of that name; delete it if nobody needs it.",
+                    "{0}. It was moved to {1} to make room for the topic of that name. It may be the only copy of its records.",
                     e.getMessage(),
                     aside);
             return directory.openLog(name, key.topicId(), config, producerConfig);
         }
     }
 
-    /**
-     * Names the directories of partitions that the metadata does not know, or has on other nodes. They stay: PostgreSQL may have
-     * been restored to an older state, and then they hold the only copy.
-     */
-    void reportStrays(MetadataImage image, int nodeId) {
-        diskPool.execute(() -> {
-            try {
-                directory.partitions().forEach((partition, topicId) -> {
-                    String why = strays(image.topic(topicId), partition.partition(), nodeId);
-                    if (why != null) {
-                        LOG.log(
-                                System.Logger.Level.WARNING,
-                                "{0} {1}. It is not served; delete it if nobody needs it.",
-                                directory.root().resolve(partition.directoryName()),
-                                why);
-                    }
-                });
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.ERROR, "Cannot list {0}: {1}", directory.root(), e.getMessage());
-            }
-        });
+    /** Logs the partitions whose files are missing, and the directories that this node does not serve. */
+    void reportDifferences(MetadataImage image, int nodeId) {
+        diskPool.execute(() -> DirectoryWarnings.log(directory, image, nodeId));
     }
 
     /** See {@link Partitions#directories}. */
@@ -173,21 +153,6 @@ public final class PartitionLogs {
                     }
                 },
                 diskPool);
-    }
-
-    private static @Nullable String strays(@Nullable TopicInfo topic, int index, int nodeId) {
-        if (topic == null) {
-            return "belongs to a topic that the metadata does not know";
-        }
-        if (index >= topic.partitions().size()) {
-            return "is a partition that the metadata does not know";
-        }
-        PartitionInfo partition = topic.partitions().get(index);
-        List<Integer> replicas = partition.replicas();
-        // Where nobody is in sync, this may yet be asked for.
-        return replicas.contains(nodeId) || partition.inSyncReplicas().isEmpty()
-                ? null
-                : "is a partition that was moved to nodes " + replicas;
     }
 
     /** Closes the partition and its log. */

@@ -106,7 +106,7 @@ public final class Partitions {
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         changes.add(settling);
         if (previous == MetadataImage.EMPTY) {
-            logs.reportStrays(next, environment.nodeId());
+            logs.reportDifferences(next, environment.nodeId());
         }
         if (delta.complete()) {
             // The store does not say that these were deleted, only that it does not know them: their files stay.

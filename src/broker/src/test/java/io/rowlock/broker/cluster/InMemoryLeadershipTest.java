@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class InMemoryLeadershipTest extends SilenceContract {
+class InMemoryLeadershipTest extends DirectoryContract {
 
     private final ManualTime time = new ManualTime();
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(time, new FixedRandom());

@@ -10,6 +10,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -355,6 +356,44 @@ class MembershipTest {
         assertThat(line.lacksAny).isTrue();
         Wait.result(process(copy).join());
         assertThat(line.lacksAny).isFalse();
+    }
+
+    @Test
+    void aReturningDirectoryLeadsAgainButItsOlderCopyDoesNot() throws IOException {
+        SimDisk disk = new SimDisk(1);
+        Wait.result(process(disk).join());
+        NewTopic topic = MetadataStoreContract.topic("single", List.of(List.of(2)));
+        Wait.result(cluster.createTopics(List.of(topic)));
+        List<Integer> leaders = new ArrayList<>();
+        for (SimDisk returning : List.of(disk, disk.copy(2))) {
+            Membership own = process(disk);
+            Wait.result(own.join());
+            Wait.result(own.leave());
+            Membership withoutVolume = new Membership(line, time, time, node(2, new UUID(7, 7)), new Recorder());
+            Wait.result(withoutVolume.join());
+            // A rejected attempt must not erase the epoch by which an older copy is recognized.
+            assertThat(Wait.result(process(returning).join())).isInstanceOf(RegistrationResult.HeldByOther.class);
+            Wait.result(withoutVolume.leave());
+            Wait.result(process(returning).join());
+            leaders.add(Wait.result(cluster.changesSince(0))
+                    .topics()
+                    .get(0)
+                    .partitions()
+                    .get(0)
+                    .leader());
+        }
+        assertThat(leaders).containsExactly(2, PartitionInfo.NO_LEADER);
+    }
+
+    @Test
+    void aDamagedEpochFileDoesNotPassForAnOlderCopy() throws IOException {
+        SimDisk disk = new SimDisk(1);
+        Wait.result(process(disk).join());
+        for (String content : List.of("", "1", "0\n", "-5\n", "garbage\n")) {
+            disk.replace(DATA.resolve("broker-epoch"), content.getBytes(StandardCharsets.UTF_8));
+            Wait.result(process(disk).join());
+            assertThat(line.lacksAny).as(content).isFalse();
+        }
     }
 
     @Test

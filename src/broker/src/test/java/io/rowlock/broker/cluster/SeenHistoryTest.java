@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.SimDisk;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,21 @@ class SeenHistoryTest {
         start();
         assertThat(seen.latest()).isEqualTo(mark(3));
         assertThat(seen.nodes()).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void aDamagedFileCountsAsMissingAndIsWrittenAgain() throws IOException {
+        Path file = DIRECTORY.resolve(SeenHistory.FILE);
+        sees(3, List.of(1, 2), List.of(2));
+        String whole = new String(disk.readAll(file), StandardCharsets.UTF_8);
+        for (String content : List.of("", "garbage\n", whole.substring(0, whole.indexOf("\nnodes") - 1))) {
+            disk.replace(file, content.getBytes(StandardCharsets.UTF_8));
+            start();
+            assertThat(seen.latest()).isNull();
+            sees(4, List.of(1, 2), List.of(2));
+            start();
+            assertThat(seen.latest()).isEqualTo(mark(4));
+        }
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.InSyncChange.Member;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.log.MissingLog;
+import io.rowlock.log.TopicPartition;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -145,11 +147,17 @@ public final class StoreModelCheck {
     }
 
     private void register(int node, boolean other, boolean mayLack) {
-        int directory = directories.getOrDefault(node, 0) + (other ? 1 : 0);
+        // Among three directories, so that earlier ones return.
+        int directory = (directories.getOrDefault(node, 0) + (other ? 1 + random.nextInt(2) : 0)) % 3;
+        List<MissingLog> missing = partitions().stream()
+                .filter(id -> random.nextInt(20) == 0)
+                .map(id -> new MissingLog(new TopicPartition("t" + id.topicId(), id.index()), id.topicId()))
+                .toList();
         Set<UUID> lacking = new HashSet<>();
         topics.stream().filter(topic -> random.nextInt(6) == 0).forEach(lacking::add);
-        NodeRegistration registration =
-                new NodeRegistration(node, new UUID(node, directory), null, Map.of(), TTL, mayLack, lacking);
+        NodeRegistration registration = new NodeRegistration(
+                        node, new UUID(node, directory), null, Map.of(), TTL, mayLack, lacking)
+                .withMissingLogs(missing);
         String taken = same("register " + node + (other ? " elsewhere" : "") + (mayLack ? " lacking" : ""), side -> {
             RegistrationResult result = Wait.result(side.store().register(registration));
             if (result instanceof Registered registered) {

@@ -383,6 +383,8 @@ class PartitionLifeTest {
         sim.syncAll();
         sim.die(false);
         sim.disk.replace(metadata, "rubbish".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        // Or the file would be restored from it.
+        sim.disk.deleteIfExists(ROOT.resolve("partition-inventory"));
         sim.start();
         assertThat(sim.assign(topic("t", 1, 1)).view().status()).isEqualTo(Status.OFFLINE);
         Append served = sim.append(sim.assign(topic("u", 2, 0)), ALL);

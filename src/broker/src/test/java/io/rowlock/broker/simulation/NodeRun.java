@@ -120,15 +120,16 @@ final class NodeRun {
     private NodeRegistration registration() {
         UnsyncedTopics lacking = directory.mayLack();
         return new NodeRegistration(
-                node.id,
-                directory.id(),
-                null,
-                Map.of(
-                        "client", new Endpoint(node.machine(), SimWorld.CLIENT_PORT, "PLAINTEXT"),
-                        "peer", new Endpoint(node.machine(), SimWorld.PEER_PORT, "PLAINTEXT")),
-                SimWorld.LEASE_TTL,
-                lacking.all(),
-                lacking.topics());
+                        node.id,
+                        directory.id(),
+                        null,
+                        Map.of(
+                                "client", new Endpoint(node.machine(), SimWorld.CLIENT_PORT, "PLAINTEXT"),
+                                "peer", new Endpoint(node.machine(), SimWorld.PEER_PORT, "PLAINTEXT")),
+                        SimWorld.LEASE_TTL,
+                        lacking.all(),
+                        lacking.topics())
+                .withMissingLogs(directory.missingLogs());
     }
 
     private void joined(RegistrationResult.Registered first) {

@@ -1,5 +1,6 @@
 package io.rowlock.log.check;
 
+import io.rowlock.log.DirectoryOwner;
 import io.rowlock.log.LogFormats;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.ports.Disk;
@@ -91,7 +92,12 @@ public final class DirectoryCheck {
             }
         }
         findings.add(Finding.damage(
-                file, 0, -1, "it names no directory.id", "restore it from a backup: a node refuses to start on it"));
+                file,
+                0,
+                -1,
+                "it names no directory.id",
+                "start the node, which restores it from " + DirectoryOwner.FILE
+                        + "; without that file, restore it from a backup"));
         return "";
     }
 
@@ -101,11 +107,7 @@ public final class DirectoryCheck {
             return LogFormats.offsets(disk, file);
         } catch (IOException e) {
             findings.add(Finding.damage(
-                    file,
-                    0,
-                    -1,
-                    String.valueOf(e.getMessage()),
-                    "delete this file while the node is stopped: the next start looks at all of every log"));
+                    file, 0, -1, String.valueOf(e.getMessage()), "start the node, which writes this file again"));
             return Map.of();
         }
     }
@@ -121,7 +123,7 @@ public final class DirectoryCheck {
                     root.resolve(name),
                     -1,
                     -1,
-                    "moved aside, because no topic had its id; delete it if nobody needs it"));
+                    "moved aside, because no topic had its id; it may be the only copy of its records"));
             return null;
         }
         return LogFormats.partitionOf(name);

@@ -5,6 +5,7 @@ import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
@@ -43,7 +44,8 @@ final class Ballast {
             for (long at = out.size(); at < BYTES; at += PIECE_BYTES) {
                 out.write(at, zeros.clear());
             }
-        } catch (DiskFullException e) {
+        } catch (DiskFullException | AccessDeniedException e) {
+            // The next start tries again.
             disk.deleteIfExists(file);
         }
     }

@@ -4,13 +4,19 @@ import io.rowlock.broker.cluster.DirectoryEpoch;
 import io.rowlock.broker.cluster.SeenHistory;
 import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.DirectoryLockedException;
+import io.rowlock.log.DirectoryOwner;
+import io.rowlock.log.ForeignDirectories;
+import io.rowlock.log.ForeignDirectoryException;
 import io.rowlock.log.LogDirectory;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +25,14 @@ final class DirectoryStep implements Step {
 
     private final LogEnvironment environment;
     private final Path path;
+    private final int nodeId;
+    private long lockedAtNanos;
     private @Nullable LogDirectory directory;
     private @Nullable SeenHistory seen;
     private @Nullable DirectoryEpoch epoch;
 
-    DirectoryStep(LogEnvironment environment, Path path) {
+    DirectoryStep(LogEnvironment environment, Path path, int nodeId) {
+        this.nodeId = nodeId;
         this.environment = environment;
         this.path = path.toAbsolutePath().normalize();
     }
@@ -43,6 +52,11 @@ final class DirectoryStep implements Step {
         return Objects.requireNonNull(epoch);
     }
 
+    /** After the start. */
+    IdentityStep.Claim claim() {
+        return new IdentityStep.Claim(nodeId, path, directory().id(), lockedAtNanos);
+    }
+
     @Override
     public String name() {
         return "data directory";
@@ -51,23 +65,50 @@ final class DirectoryStep implements Step {
     @Override
     public void start() {
         try {
+            requireOwn();
             directory = LogDirectory.open(environment, path);
+            lockedAtNanos = environment.clock().monotonicNanos();
             Ballast.trim(environment.disk(), path);
             seen = SeenHistory.open(environment.disk(), path);
             epoch = DirectoryEpoch.open(environment.disk(), path);
+        } catch (ForeignDirectoryException e) {
+            throw new StartupException(ExitCode.DATA_DIRECTORY, String.valueOf(e.getMessage()), e);
         } catch (DirectoryLockedException e) {
             throw failure(
                     "is in use by another process: stop that one, or give this node another rowlock.data-dir.", e);
         } catch (AccessDeniedException e) {
-            throw failure("cannot be written to: give this user the right to, or name another rowlock.data-dir.", e);
-        } catch (FileAlreadyExistsException e) {
+            throw failure(
+                    "cannot be written to (access to " + e.getFile()
+                            + " is denied): give this user the right to, or name another rowlock.data-dir.",
+                    e);
+        } catch (FileAlreadyExistsException | NotDirectoryException e) {
             throw failure("is a file: name a directory in rowlock.data-dir.", e);
         } catch (NoSuchFileException e) {
             throw failure("cannot be created: name a directory that this user may create in rowlock.data-dir.", e);
         } catch (CorruptLogException e) {
-            throw failure("is damaged (" + e.getMessage() + "): restore it, or name another rowlock.data-dir.", e);
+            throw failure("is damaged (" + e.getMessage() + "): restore that file from a backup.", e);
         } catch (IOException e) {
             throw failure("cannot be used (" + e + "): correct that, or name another rowlock.data-dir.", e);
+        }
+    }
+
+    /** Rejects the directory of another node or of an embedded broker, without writing to it. */
+    private void requireOwn() throws IOException {
+        Disk disk = environment.disk();
+        if (!disk.exists(path)) {
+            return;
+        }
+        List<String> names = disk.list(path);
+        DirectoryOwner owner = DirectoryOwner.read(disk, path);
+        if (owner != null && owner.nodeId() != nodeId) {
+            throw IdentityStep.otherNode(path, owner.nodeId(), nodeId);
+        }
+        if (owner == null && names.contains(ForeignDirectories.EMBEDDED_FILE) && !names.contains(SeenHistory.FILE)) {
+            throw new StartupException(
+                    ExitCode.DATA_DIRECTORY,
+                    "The data directory " + path
+                            + " belongs to an embedded broker, whose topics a node cannot serve: name"
+                            + " another rowlock.data-dir.");
         }
     }
 

@@ -6,6 +6,7 @@ import io.rowlock.node.config.InvalidConfigException;
 import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
+import io.rowlock.ports.PermissionRepairingDisk;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -40,10 +41,13 @@ record Launch(
         Failover.shortenDnsCache();
         NodeConfigReader.Result config = readConfig();
         NodeSettings settings = config.settings();
-        LogEnvironment environment =
-                new LogEnvironment(new RealDisk(), clock, new SystemRandom(), new OpenFiles(settings.openFiles()));
+        LogEnvironment environment = new LogEnvironment(
+                new PermissionRepairingDisk(new RealDisk(), settings.dataDir()),
+                clock,
+                new SystemRandom(),
+                new OpenFiles(settings.openFiles()));
         StartupSteps steps = new StartupSteps(clock);
-        DirectoryStep directory = new DirectoryStep(environment, settings.dataDir());
+        DirectoryStep directory = new DirectoryStep(environment, settings.dataDir(), settings.nodeId());
         steps.start(directory);
         ClusterGuard guard = ClusterGuard.of(
                 environment.disk(),

@@ -103,13 +103,14 @@ final class MembershipStep implements Step {
             endpoints.put(one.name(), one.advertised());
         }
         return new NodeRegistration(
-                settings.nodeId(),
-                directory.id(),
-                settings.rack(),
-                endpoints,
-                settings.leaseTtl(),
-                lacking.all(),
-                lacking.topics());
+                        settings.nodeId(),
+                        directory.id(),
+                        settings.rack(),
+                        endpoints,
+                        settings.leaseTtl(),
+                        lacking.all(),
+                        lacking.topics())
+                .withMissingLogs(directory.missingLogs());
     }
 
     static <T> T await(CompletionStage<T> stage, Duration limit) throws InterruptedException {

@@ -15,6 +15,7 @@ import io.rowlock.node.database.Pools;
 import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.ChangeAnnouncements;
 import io.rowlock.node.metadata.PostgresMetadataStore;
+import io.rowlock.node.metadata.RegisteredNode;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemScheduler;
 import io.vertx.core.Vertx;
@@ -111,6 +112,9 @@ public class RowlockApplication implements QuarkusApplication {
                 scheduler,
                 pools,
                 new SchemaMigration(dataSource, flyway, launch.guard())));
+        IdentityStep.Claim claim = launch.directory().claim();
+        steps.add(new IdentityStep(
+                claim, () -> RegisteredNode.read(dataSource, claim.nodeId(), claim.directoryId()), clock, scheduler));
         steps.add(membership);
         steps.add(new SnapshotStep(metadata, launch.directory().directory(), seen, scheduler));
         steps.add(new MetadataStep(

@@ -30,13 +30,21 @@ class MetadataAdministration {
             if (!sameDirectory && remaining.compareTo(Duration.ZERO) > 0) {
                 return new RegistrationResult.HeldByOther(remaining);
             }
+            DirectoryRows directory = new DirectoryRows(connection, cluster, registration);
+            if (node != null && !sameDirectory) {
+                directory.displace(node.directoryId);
+            }
             long brokerEpoch = cluster.nextBrokerEpoch();
             write(registration, node == null ? new NodeEntity() : node, brokerEpoch);
             Leases.give(connection, id, brokerEpoch, registration.leaseTtl());
             MembershipRows partitions = new MembershipRows(connection, cluster);
             NodeStandings nodes = NodeStandings.read(connection);
+            if (sameDirectory) {
+                directory.dropMissing(nodes);
+            }
             if (!sameDirectory) {
                 partitions.lost(id, nodes.activeWithout(Set.of(id)));
+                directory.restore();
             } else if (registration.mayLackAcknowledged()) {
                 partitions.mayLack(id, nodes.activeWithout(Set.of(id)));
             } else {
@@ -45,7 +53,9 @@ class MetadataAdministration {
                 }
                 partitions.returned(id, nodes.activeWithout(Set.of()));
             }
-            cluster.commitRegistration(connection, new ChangedRows().node(id).partitionsOf(partitions.topics()));
+            cluster.commitRegistration(
+                    connection,
+                    new ChangedRows().node(id).partitionsOf(partitions.topics()).partitionsOf(directory.topics()));
             return new RegistrationResult.Registered(cluster.clusterId(), brokerEpoch, cluster.nextVersion());
         });
     }

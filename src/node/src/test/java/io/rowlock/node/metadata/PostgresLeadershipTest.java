@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.DirectoryContract;
 import io.rowlock.broker.cluster.LeadershipStore;
 import io.rowlock.broker.cluster.MetadataStore;
 import io.rowlock.broker.cluster.PartitionId;
 import io.rowlock.broker.cluster.Silence;
-import io.rowlock.broker.cluster.SilenceContract;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The contract of every store that leaders are agreed on in, kept by the one in PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-class PostgresLeadershipTest extends SilenceContract {
+class PostgresLeadershipTest extends DirectoryContract {
 
     private final AgroalDataSource dataSource;
     private final PostgresMetadataStore store;

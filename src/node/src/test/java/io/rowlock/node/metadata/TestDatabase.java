@@ -24,7 +24,7 @@ public final class TestDatabase {
                         + " rowlock.topic_partition, rowlock.config, rowlock.change, rowlock.consumer_group,"
                         + " rowlock.group_member, rowlock.committed_offset, rowlock.partition_progress,"
                         + " rowlock.partition_retention, rowlock.refusal, rowlock.silence, rowlock.deposition,"
-                        + " rowlock.recovering_partition, rowlock.replica_report, rowlock.searched_node",
+                        + " rowlock.recovering_partition, rowlock.replica_report, rowlock.searched_node, rowlock.displaced_replica",
                 "UPDATE rowlock.coordinator_slot SET node_id = NULL, broker_epoch = NULL",
                 "UPDATE rowlock.cluster SET metadata_version = 0");
     }

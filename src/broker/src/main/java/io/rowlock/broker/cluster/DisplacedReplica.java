@@ -1,0 +1,33 @@
+package io.rowlock.broker.cluster;
+
+import java.util.UUID;
+
+/**
+ * A replica that had all acknowledged records when its node registered with another data directory, as after a start without its
+ * volume. It still has them for as long as the partition has had no leader, so it may lead again when its directory returns. Both
+ * metadata stores decide by this class.
+ *
+ * @param directoryId the directory that holds the replica
+ * @param brokerEpoch of the last registration with that directory
+ * @param leaderEpoch of the partition once the replica had left. Every later election raises it
+ */
+public record DisplacedReplica(UUID directoryId, long brokerEpoch, int leaderEpoch) {
+
+    /** Whether the partition has had no leader since the replica left, so that nothing was written to it. */
+    public boolean missedNothing(PartitionInfo p, int nodeId) {
+        return p.leader() == PartitionInfo.NO_LEADER
+                && p.leaderEpoch() == leaderEpoch
+                && p.replicas().contains(nodeId);
+    }
+
+    /** Whether the returning directory is as it left: it is no older copy, and has lost no unsynced records of the topic. */
+    public boolean isIntact(NodeRegistration node, UUID topicId) {
+        return !node.mayLackOf(topicId)
+                && (node.lastBrokerEpoch() == NodeRegistration.UNKNOWN_EPOCH || node.lastBrokerEpoch() == brokerEpoch);
+    }
+
+    /** Makes an intact replica that missed nothing the leader. An offline one rejoins the ISR, and leads once its log is open. */
+    public static PartitionInfo restore(PartitionInfo p, int nodeId) {
+        return PartitionRules.restored(p, nodeId);
+    }
+}
