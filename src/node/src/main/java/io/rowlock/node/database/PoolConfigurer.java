@@ -19,6 +19,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -84,21 +85,19 @@ class PoolConfigurer extends PostgreSQLAgroalConnectionConfigurer {
         if (!isSet(pool, "jdbc.acquisition-timeout")) {
             poolConfig.acquisitionTimeout(pool.acquisitionTimeout());
         }
-        AgroalConnectionFactoryConfiguration withLoginTimeout = own;
+        Duration loginTimeout = own.loginTimeout();
         if (pool != Pool.METADATA) {
             AgroalConnectionPoolConfiguration shared =
                     defaultDataSource.get().getConfiguration().connectionPoolConfiguration();
             inheritCredentials(own, shared.connectionFactoryConfiguration(), factory);
             inheritPoolSettings(pool, shared, poolConfig);
             if (inherits(pool, "jdbc.login-timeout")) {
-                withLoginTimeout = shared.connectionFactoryConfiguration();
+                loginTimeout = shared.connectionFactoryConfiguration().loginTimeout();
             }
         }
-        if (!withLoginTimeout.loginTimeout().isZero()) {
+        if (!loginTimeout.isZero()) {
             // The driver prefers this property, for which Rowlock has a default, to Agroal's setting.
-            factory.jdbcProperty(
-                    "loginTimeout",
-                    Double.toString(withLoginTimeout.loginTimeout().toMillis() / 1e3));
+            factory.jdbcProperty("loginTimeout", Double.toString(loginTimeout.toMillis() / 1e3));
         }
         poolConfig.connectionFactoryConfiguration(factory).exceptionSorter(failover::isFatal);
     }

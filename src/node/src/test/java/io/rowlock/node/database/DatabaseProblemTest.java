@@ -3,6 +3,8 @@ package io.rowlock.node.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.FileNotFoundException;
+import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.sql.SQLException;
@@ -61,6 +63,14 @@ class DatabaseProblemTest {
         assertThat(failedAttempt(new SSLHandshakeException("Remote host terminated the handshake"))
                         .isTemporary())
                 .isTrue();
+    }
+
+    @Test
+    void onlyAResetConnectionPointsToTheClientCertificate() {
+        assertThat(failedAttempt(new SocketException("Connection reset")).advice())
+                .contains("client certificate");
+        assertThat(failedAttempt(new ConnectException("Connection refused")).advice())
+                .doesNotContain("certificate");
     }
 
     @Test
