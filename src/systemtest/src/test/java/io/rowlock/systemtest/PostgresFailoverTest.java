@@ -62,6 +62,8 @@ class PostgresFailoverTest {
                             "switchover", access(address.port()).nodeSettings())) {
                 node.start();
                 TopicPartition partition = new TopicPartition(Clients.topic(node, "before", 1, Map.of()), 0);
+                // The first idempotent producer makes the node reserve producer ids, which needs a primary.
+                Clients.fill(node, List.of(partition), 10);
                 commit(node, partition, 7);
 
                 // The address still leads to the former primary, as with a stale DNS record.
