@@ -64,8 +64,9 @@ public final class DatabaseProblem extends Exception {
             reason = "The host name cannot be resolved (" + firstLine(causes.get(causes.size() - 1)) + ").";
             advice = "Correct it in quarkus.datasource.jdbc.url.";
         } else if (causes.stream().anyMatch(cause -> cause.getClass() == SocketException.class)) {
-            advice = "Check the network and the server's log. A server also resets the connection if it rejects the client"
-                    + " certificate (sslcert and sslkey).";
+            advice =
+                    "Check the network and the server's log. A server also resets the connection if it rejects the client"
+                            + " certificate (sslcert and sslkey).";
         } else {
             advice = "Check that the server runs and is reachable at the address in quarkus.datasource.jdbc.url, and"
                     + " that any pooler has free server connections. rowlock.database.start-timeout sets how long the node waits.";
