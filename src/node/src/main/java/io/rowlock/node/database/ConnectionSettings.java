@@ -67,9 +67,7 @@ final class ConnectionSettings {
         }
         addUrlParameters(inherits && !own.url().equals(shared.url()));
         addProperties(pool, own.properties());
-        if (url.parameters()
-                .getOrDefault("socketTimeout", properties.get("socketTimeout"))
-                .equals("0")) {
+        if ("0".equals(url.parameters().getOrDefault("socketTimeout", properties.get("socketTimeout")))) {
             warnings.add("The " + pool.label() + " datasource has socketTimeout=0, so it waits forever for a server"
                     + " that has crashed. Remove that setting.");
         }
