@@ -14,6 +14,7 @@ import io.rowlock.net.TcpPeerNetwork;
 import io.rowlock.ports.HostedOwner;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.StopGate;
 import io.rowlock.ports.WorkerPool;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -70,6 +71,9 @@ public final class RunningBroker {
 
     private final List<AutoCloseable> threads = new ArrayList<>();
     private final List<KafkaListener> listeners = new ArrayList<>();
+    /** For timers and metrics, whose threads outlive the broker's. */
+    private final StopGate gate = new StopGate();
+
     private final World world;
     private final Broker broker;
     private final ThreadWatch watch;
@@ -78,11 +82,11 @@ public final class RunningBroker {
 
     private RunningBroker(Broker.Config config, Broker.Ports ports, World world, List<Address> clients) {
         this.world = world;
-        BrokerThreads workers = threads(config, new NearestTimers(world.vertx(), ports.scheduler()));
+        BrokerThreads workers = threads(config, gate.guard(new NearestTimers(world.vertx(), ports.scheduler())));
         this.watch = new ThreadWatch(ports.clock(), ports.scheduler(), EventLoops.of(world.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
-                ports,
+                new Broker.Ports(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),
                 workers,
                 world.directory(),
                 world.stores(),
@@ -114,9 +118,11 @@ public final class RunningBroker {
 
     /** Tells what it does and has done. Any thread but event loops and owners: it waits for these a little. */
     public void read(MetricSink sink) {
-        broker.read(sink);
-        world.membership().read(sink);
-        watch.read(sink);
+        gate.run(() -> {
+            broker.read(sink);
+            world.membership().read(sink);
+            watch.read(sink);
+        });
     }
 
     /**
@@ -236,6 +242,7 @@ public final class RunningBroker {
         }
         listeners.clear();
         await(broker.stop(world.membership().brokerEpoch()));
+        gate.close();
         // A pool hands its results to owners, so that owners end last.
         for (int i = threads.size() - 1; i >= 0; i--) {
             threads.get(i).close();

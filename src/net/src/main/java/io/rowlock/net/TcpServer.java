@@ -2,37 +2,38 @@ package io.rowlock.net;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.vertx.core.Future;
+import io.netty.util.concurrent.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
-import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.impl.NetSocketInternal;
+import io.vertx.core.net.impl.AsyncResolveConnectHelper;
+import io.vertx.core.net.impl.VertxEventLoopGroup;
+import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Listens on one address and spreads the connections over several event loops. Thread-safe.
+ *
+ * <p>Uses Netty directly, on the event loops of Vert.x. A Vert.x server gives up its event loops before it closes its socket, and
+ * logs a stack trace for each connection that arrives in between.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing a channel is heard of by its close future
 public final class TcpServer {
-    /** Vert.x lets servers share a port of the system's choice under a number: one for each that asks. */
-    private static final AtomicInteger SHARED_PORTS = new AtomicInteger();
     /** While connections wait for memory, the others are asked so often for what they do not use. */
     private static final long MEMORY_MS = 500;
 
@@ -41,11 +42,11 @@ public final class TcpServer {
     private final ConnectionResources shared;
     private final Function<ServerConnection, RequestHandler> handlers;
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
-    private final List<NetServer> servers = new ArrayList<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     /** 0 until there is one. */
     private volatile int port;
 
+    private volatile @Nullable Channel listening;
     private volatile boolean stopping;
     private final AtomicBoolean memoryTimerSet = new AtomicBoolean();
     private final Runnable memoryWatcher = this::takeBackUnusedSoon;
@@ -84,44 +85,50 @@ public final class TcpServer {
      * Starts to listen; to be called once. Completes with the port, or exceptionally with a {@link ListenException}.
      */
     public CompletionStage<Integer> start() {
-        SocketAddress address = settings.port() == 0
-                ? SocketAddress.sharedRandomPort(SHARED_PORTS.incrementAndGet(), settings.host())
-                : SocketAddress.inetSocketAddress(settings.port(), settings.host());
         CompletableFuture<Integer> started = new CompletableFuture<>();
+        Future<Channel> binding = AsyncResolveConnectHelper.doBind(
+                vertx, SocketAddress.inetSocketAddress(settings.port(), settings.host()), bootstrap());
         shared.budget().watch(memoryWatcher);
-        List<Future<NetServer>> all = new ArrayList<>();
-        for (int i = 0; i < settings.eventLoops(); i++) {
-            all.add(listen(address));
-        }
-        Future.join(all).onComplete(result -> {
-            if (result.succeeded()) {
-                port = all.get(0).result().actualPort();
+        binding.addListener(done -> {
+            if (binding.isSuccess()) {
+                Channel channel = binding.getNow();
+                listening = channel;
+                port = ((InetSocketAddress) channel.localAddress()).getPort();
                 InProcessListeners.add(settings.host(), port, this);
                 started.complete(port);
             } else {
-                ListenException refused = new ListenException(settings.host(), settings.port(), result.cause());
-                closeServers().whenComplete((done, ignored) -> started.completeExceptionally(refused));
+                shared.budget().unwatch(memoryWatcher);
+                started.completeExceptionally(new ListenException(settings.host(), settings.port(), binding.cause()));
             }
         });
         return started;
     }
 
-    private Future<NetServer> listen(SocketAddress address) {
+    private ServerBootstrap bootstrap() {
+        VertxEventLoopGroup loops = new VertxEventLoopGroup();
+        for (int i = 0; i < settings.eventLoops(); i++) {
+            loops.addWorker(vertx.getEventLoopGroup().next());
+        }
+        ServerBootstrap bootstrap = new ServerBootstrap()
+                .group(vertx.getAcceptorEventLoopGroup(), loops)
+                .childOption(ChannelOption.ALLOCATOR, shared.allocator())
+                .childHandler(initializer());
         NetServerOptions options = new NetServerOptions()
                 .setAcceptBacklog(settings.backlog())
                 .setTcpNoDelay(true)
                 .setTcpKeepAlive(true)
                 .setReuseAddress(true);
-        NetServer server = vertx.createNetServer(options)
-                .connectHandler(socket -> connected(
-                        ((NetSocketInternal) socket).channelHandlerContext().channel()));
-        synchronized (servers) {
-            servers.add(server);
-        }
-        io.vertx.core.Promise<NetServer> listening = io.vertx.core.Promise.promise();
-        vertx.createEventLoopContext()
-                .runOnContext(any -> server.listen(address).onComplete(listening));
-        return listening.future();
+        vertx.transport().configure(options, false, bootstrap);
+        return bootstrap;
+    }
+
+    private ChannelInitializer<Channel> initializer() {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                connected(channel);
+            }
+        };
     }
 
     /**
@@ -135,12 +142,7 @@ public final class TcpServer {
             return null;
         }
         InProcessChannel asking = new InProcessChannel(askingLoop, loop);
-        asking.other().pipeline().addLast(new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel channel) {
-                connected(channel);
-            }
-        });
+        asking.other().pipeline().addLast(initializer());
         loop.register(asking.other());
         return asking;
     }
@@ -218,18 +220,18 @@ public final class TcpServer {
                 .completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS)
                 .thenCompose(any -> {
                     closeConnections();
-                    return closeServers();
+                    return closeSocket();
                 });
     }
 
-    private CompletionStage<Void> closeServers() {
+    private CompletionStage<Void> closeSocket() {
         shared.budget().unwatch(memoryWatcher);
-        List<Future<Void>> closing = new ArrayList<>();
-        synchronized (servers) {
-            servers.forEach(server -> closing.add(server.close()));
+        Channel channel = listening;
+        if (channel == null || !channel.isOpen()) {
+            return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> closed = new CompletableFuture<>();
-        Future.join(closing).onComplete(result -> {
+        channel.close().addListener(result -> {
             @Nullable Throwable cause = result.cause();
             if (cause == null) {
                 whenPortIsFree(() -> closed.complete(null));

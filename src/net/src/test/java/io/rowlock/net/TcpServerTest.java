@@ -3,8 +3,11 @@ package io.rowlock.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.util.internal.logging.InternalLogger;
+import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.rowlock.net.TestSupport.Answer;
 import io.rowlock.net.TestSupport.FileRecords;
 import io.rowlock.protocol.BufferRecords;
@@ -23,11 +26,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -360,6 +366,41 @@ class TcpServerTest {
     void theSamePortCanBeListenedOnAgainAtOnce() throws Exception {
         for (int i = 0; i < 50; i++) {
             restart(ConnectionLimits.defaults(), 2);
+        }
+    }
+
+    @Test
+    void stoppingWhileClientsConnectLogsNoWarning() throws Exception {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger netty = Logger.getLogger(ServerBootstrap.class.getName());
+        netty.setFilter(line -> !warnings.add(line.getMessage()));
+        InternalLogger logger = InternalLoggerFactory.getInstance(ServerBootstrap.class);
+        logger.warn("captured");
+        try {
+            for (int i = 0; i < 20; i++) {
+                CountDownLatch connected = new CountDownLatch(1);
+                CompletableFuture<Void> client =
+                        CompletableFuture.runAsync(() -> connectUntilRefused(connected), others);
+                connected.await();
+                stop(server, Duration.ZERO);
+                client.get();
+                restart(ConnectionLimits.defaults(), 10_000);
+            }
+        } finally {
+            netty.setFilter(null);
+        }
+        assertThat(warnings).containsExactly("captured");
+    }
+
+    private void connectUntilRefused(CountDownLatch connected) {
+        while (true) {
+            try (Socket socket = connect()) {
+                socket.setSoLinger(true, 0);
+            } catch (IOException refused) {
+                return;
+            } finally {
+                connected.countDown();
+            }
         }
     }
 

@@ -88,6 +88,7 @@ class FailoverTest {
             for (int node : List.of(2, 3, 1)) {
                 work.mark();
                 assertThat(cluster.node(node).stop()).isEqualTo(143);
+                assertThat(cluster.node(node).output()).doesNotContain("\tat ");
                 System.out.println("node " + node + " stopped: " + work.recovery());
                 work.awaitProgress();
                 restart(node, work, topic);

@@ -54,7 +54,12 @@ class RestartTest {
 
     @Test
     void aStopKeepsEverything() {
-        everythingIsKeptOver(() -> assertThat(server.stop()).isEqualTo(STOPPED));
+        everythingIsKeptOver(() -> {
+            assertThat(server.stop()).isEqualTo(STOPPED);
+            if (Target.current() == Target.ROWLOCK) {
+                assertThat(server.output()).doesNotContain("\tat ");
+            }
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -61,10 +62,7 @@ public final class Departure {
                 .thenCompose(served::apply)
                 .whenComplete((nothing, failure) -> {
                     if (failure != null) {
-                        LOG.log(
-                                System.Logger.Level.WARNING,
-                                "Leaderships could not be handed over; the node stops without",
-                                failure);
+                        logFailure(failure);
                         over.complete(null);
                     } else if (leads) {
                         scheduler.schedule(TO_BE_HEARD, () -> over.complete(null));
@@ -73,6 +71,17 @@ public final class Departure {
                     }
                 });
         return over.whenComplete((nothing, failure) -> late.cancel());
+    }
+
+    /** An unreachable store is no defect, and gets no stack trace. */
+    private static void logFailure(Throwable failure) {
+        String message = "Leaderships could not be handed over; the node stops without";
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof MetadataUnavailableException) {
+            LOG.log(System.Logger.Level.WARNING, message + ": " + cause.getMessage());
+        } else {
+            LOG.log(System.Logger.Level.WARNING, message, failure);
+        }
     }
 
     private boolean hasHeirs() {

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 /** Takes the node id for this data directory, and keeps it until the stop gives it back. */
 final class MembershipStep implements Step {
 
+    private static final System.Logger LOG = System.getLogger(MembershipStep.class.getName());
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration RELEASE_LIMIT = Duration.ofSeconds(5);
     private static final int ATTEMPTS = 3;
@@ -128,6 +129,13 @@ final class MembershipStep implements Step {
 
     @Override
     public void stop() throws InterruptedException {
-        await(membership.leave(), RELEASE_LIMIT);
+        try {
+            await(membership.leave(), RELEASE_LIMIT);
+        } catch (MetadataUnavailableException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Node " + settings.nodeId() + " stops without releasing its lease, which expires by itself: "
+                            + e.getMessage());
+        }
     }
 }
