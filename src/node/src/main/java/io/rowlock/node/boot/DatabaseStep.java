@@ -85,10 +85,24 @@ final class DatabaseStep implements Step {
         if (embedded != null) {
             embedded.awaitReady();
         }
+        return retry(() -> DatabaseCheck.run(pools).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning)));
+    }
+
+    /** The migration opens connections of its own, which can fail like the first one. */
+    void migrate() throws InterruptedException {
+        retry(this::migrateWhenUnlocked);
+    }
+
+    private interface Attempt {
+        void run() throws InterruptedException, DatabaseProblem;
+    }
+
+    /** Returns false if it was given up. */
+    private boolean retry(Attempt attempt) throws InterruptedException {
         patience.begin();
         do {
             try {
-                DatabaseCheck.run(pools).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+                attempt.run();
                 return true;
             } catch (DatabaseProblem e) {
                 if (!e.isTemporary() || patience.isOver()) {
@@ -100,16 +114,17 @@ final class DatabaseStep implements Step {
         return false;
     }
 
-    void migrate() throws InterruptedException {
+    private void migrateWhenUnlocked() throws InterruptedException, DatabaseProblem {
         boolean waits = false;
         do {
             try {
                 migration.run();
                 return;
             } catch (SQLException e) {
-                throw unusable(DatabaseProblem.of(e));
+                throw DatabaseProblem.of(e);
             } catch (FlywayException e) {
                 if (!SchemaMigration.metLock(e)) {
+                    throwIfTemporary(e);
                     throw notMigrated(
                             e, "Give the user the right to create it, or start the version of Rowlock that made it.");
                 }
@@ -124,6 +139,14 @@ final class DatabaseStep implements Step {
                 patience.tell("The schema cannot be brought up to date while others use a table that changes.");
             }
         } while (patience.pause(PAUSE_FOR_OTHERS));
+    }
+
+    private static void throwIfTemporary(FlywayException failure) throws DatabaseProblem {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql && DatabaseProblem.of(sql).isTemporary()) {
+                throw DatabaseProblem.of(sql);
+            }
+        }
     }
 
     private StartupException notMigrated(FlywayException e, String advice) {

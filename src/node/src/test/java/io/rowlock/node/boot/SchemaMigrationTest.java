@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.AfterAll;
@@ -233,6 +234,25 @@ class SchemaMigrationTest {
         start.get();
         assertThat(TestDatabase.ask(unlimited, "SELECT count(more) FROM public.busy"))
                 .isEqualTo("0");
+    }
+
+    @Test
+    void theStartTriesAgainWhenAConnectionFails() throws Exception {
+        TestDatabase.run(unlimited, "CREATE SEQUENCE public.attempt");
+        write("V1__one.sql", "SELECT pg_terminate_backend(pg_backend_pid()) WHERE nextval('public.attempt') = 1");
+        AtomicBoolean interrupted = new AtomicBoolean();
+        SchemaMigration migration = new SchemaMigration(limited, flyway("cut"), connection -> {
+            if (!interrupted.getAndSet(true)) {
+                // The driver's error after the pool has interrupted a slow attempt to connect.
+                throw new SQLException("Something unusual has occurred to cause the driver to fail.", "99999");
+            }
+        });
+        Patience patience = new Patience(new SystemClock(), scheduler, Duration.ofMinutes(8));
+        new DatabaseStep(patience, null, postgres.jdbcUrl(), new Pools(limited, limited, limited, limited), migration)
+                .start();
+        assertThat(versions("cut.flyway_schema_history")).isEqualTo("1 16");
+        assertThat(TestDatabase.ask(unlimited, "SELECT last_value FROM public.attempt"))
+                .isEqualTo("2");
     }
 
     private static Connection postgresConnection() throws SQLException {
