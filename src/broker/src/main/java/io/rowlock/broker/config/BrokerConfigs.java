@@ -258,6 +258,11 @@ public final class BrokerConfigs {
         throw new InvalidSettingException(name, "Unknown broker setting " + name + DidYouMean.hint(name, ALL.keySet()));
     }
 
+    /** Explains why one of Kafka's broker settings is not used here, or names its replacement. Null for any other name. */
+    public static @Nullable String whyUnused(String name) {
+        return KafkaNames.brokerConfigRefusal(name);
+    }
+
     /** All names of what the setting of that name says, itself among them: the finest unit first. */
     static List<String> synonyms(String name) {
         for (Setting topicSetting : TopicConfigs.all()) {

@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 /** Starts to serve clients. */
 final class EngineStep implements Step {
 
+    private static final System.Logger LOG = System.getLogger(EngineStep.class.getName());
+
     private final Engine engine;
     private final Supplier<Engine.Context> context;
 
@@ -25,6 +27,9 @@ final class EngineStep implements Step {
     @Override
     public void start() throws Exception {
         Engine.Context world = context.get();
+        world.settings().listeners().stream()
+                .filter(ListenerSettings::needsProxy)
+                .forEach(EngineStep::warnAboutProxy);
         try {
             engine.start(world);
         } catch (ListenException e) {
@@ -35,6 +40,15 @@ final class EngineStep implements Step {
                             + key + ".host).",
                     e);
         }
+    }
+
+    private static void warnAboutProxy(ListenerSettings listener) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "Listener {0} advertises {1} but listens only on {2}: unless a proxy forwards to it, set rowlock.listeners.{0}.host=0.0.0.0",
+                listener.name(),
+                listener.advertised().host(),
+                listener.host());
     }
 
     private static String nameOf(NodeSettings settings, int port) {

@@ -2,7 +2,6 @@ package io.rowlock.node.boot;
 
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.OpenFiles;
-import io.rowlock.node.config.InvalidConfigException;
 import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
@@ -31,7 +30,8 @@ record Launch(
         ClusterGuard guard,
         @Nullable EmbeddedPostgresStep embedded) {
 
-    static Launch begin() throws Exception {
+    /** @param argumentNames the names of the settings on the command line */
+    static Launch begin(List<String> argumentNames) throws Exception {
         SystemClock clock = new SystemClock();
         long begunAtMillis = ProcessHandle.current()
                 .info()
@@ -39,7 +39,7 @@ record Launch(
                 .map(Instant::toEpochMilli)
                 .orElseGet(clock::wallMillis);
         Failover.shortenDnsCache();
-        NodeConfigReader.Result config = readConfig();
+        NodeConfigReader.Result config = NodeConfigReader.read(argumentNames);
         NodeSettings settings = config.settings();
         LogEnvironment environment = new LogEnvironment(
                 new PermissionRepairingDisk(new RealDisk(), settings.dataDir()),
@@ -49,6 +49,8 @@ record Launch(
         StartupSteps steps = new StartupSteps(clock);
         DirectoryStep directory = new DirectoryStep(environment, settings.dataDir(), settings.nodeId());
         steps.start(directory);
+        settings.checkDiskSize(
+                environment.disk().totalBytes(directory.directory().root()));
         ClusterGuard guard = ClusterGuard.of(
                 environment.disk(),
                 directory.directory().root(),
@@ -61,13 +63,5 @@ record Launch(
             steps.start(embedded);
         }
         return new Launch(begunAtMillis, settings, config.warnings(), environment, steps, directory, guard, embedded);
-    }
-
-    static NodeConfigReader.Result readConfig() {
-        try {
-            return NodeConfigReader.read();
-        } catch (InvalidConfigException e) {
-            throw new StartupException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()), e);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.rowlock.node.boot;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.node.cli.SettingArguments;
 import io.rowlock.node.config.DatabaseUrl;
+import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.postgres.EmbeddedPostgres;
 import io.rowlock.node.rebuild.Inventory;
@@ -97,7 +98,7 @@ final class RebuildCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         applyArguments();
         try {
-            run(Launch.readConfig().settings());
+            run(NodeConfigReader.read().settings());
             return ExitCode.OK.code();
         } catch (RebuildException e) {
             throw withExitCode(e);

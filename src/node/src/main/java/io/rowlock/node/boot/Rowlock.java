@@ -2,7 +2,6 @@ package io.rowlock.node.boot;
 
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
-import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import io.rowlock.node.cli.RowlockCommand;
 import io.rowlock.node.cli.SettingArguments;
@@ -10,6 +9,8 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** The process: begins the start, hands over to Quarkus, and turns whatever ends it into a sentence and an exit code. */
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class Rowlock {
 
     private static final System.Logger LOG = System.getLogger(Rowlock.class.getName());
+
+    private static final Logger HIBERNATE_LOG = Logger.getLogger("org.hibernate");
 
     private static volatile @Nullable Launch launch;
 
@@ -29,11 +32,12 @@ public final class Rowlock {
             System.exit(RowlockCommand.execute(out, err, Rowlock::report, List.of(new RebuildCommand()), args));
         }
         try {
-            SettingArguments.apply(List.of(args));
-            launch = Launch.begin();
+            launch = Launch.begin(SettingArguments.apply(List.of(args)));
         } catch (Exception e) {
             System.exit(report(e));
         }
+        // If a setting fails before logging is configured, Quarkus prints all that was logged so far.
+        HIBERNATE_LOG.setLevel(Level.WARNING);
         Class<? extends QuarkusApplication> application = RowlockApplication.class;
         Quarkus.run(application, Rowlock::ended, args);
     }
@@ -59,17 +63,11 @@ public final class Rowlock {
 
     /** One sentence on stderr for what the operator can mend; everything for a defect. */
     private static int report(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof StartupException known) {
-                LOG.log(System.Logger.Level.DEBUG, "Why the start failed", failure);
-                System.err.println(known.getMessage());
-                return known.exitCode().code();
-            }
-            if (cause instanceof QuarkusBindException taken) {
-                System.err.println("Rowlock cannot serve HTTP on " + taken.getHost() + ":" + taken.getPort()
-                        + ": stop what listens there, or set another quarkus.http.port.");
-                return ExitCode.ADDRESS.code();
-            }
+        StartupException known = StartFailure.explain(failure);
+        if (known != null) {
+            LOG.log(System.Logger.Level.DEBUG, "Why the start failed", failure);
+            System.err.println(known.getMessage());
+            return known.exitCode().code();
         }
         System.err.println("Rowlock failed to start for a reason that it does not know:");
         failure.printStackTrace(System.err);

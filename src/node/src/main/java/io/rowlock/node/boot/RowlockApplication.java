@@ -6,9 +6,11 @@ import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.vertx.http.HttpServer;
 import io.rowlock.broker.cluster.ClusterMetadata;
 import io.rowlock.broker.cluster.Membership;
 import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.node.cli.Version;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
 import io.rowlock.node.database.Pools;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.flywaydb.core.Flyway;
 
 /** The steps that need Quarkus, and the wait for the end. */
@@ -44,6 +47,7 @@ public class RowlockApplication implements QuarkusApplication {
     private final PostgresMetadataStore store;
     private final PostgresGroupStore groupStore;
     private final Vertx vertx;
+    private final HttpServer http;
     private final Engine engine;
     private final NodeStatus status;
 
@@ -56,6 +60,7 @@ public class RowlockApplication implements QuarkusApplication {
             PostgresMetadataStore store,
             PostgresGroupStore groupStore,
             Vertx vertx,
+            HttpServer http,
             Engine engine,
             NodeStatus status) {
         this.dataSource = dataSource;
@@ -66,6 +71,7 @@ public class RowlockApplication implements QuarkusApplication {
         this.store = store;
         this.groupStore = groupStore;
         this.vertx = vertx;
+        this.http = http;
         this.engine = engine;
         this.status = status;
     }
@@ -162,9 +168,21 @@ public class RowlockApplication implements QuarkusApplication {
                     .collect(Collectors.joining(", "));
             LOG.log(
                     System.Logger.Level.INFO,
-                    "Rowlock node " + launch.settings().nodeId() + " serves Kafka clients on "
-                            + addresses + " (cluster " + membership.registered().clusterId() + ", ready after "
-                            + (clock.wallMillis() - launch.begunAtMillis()) + " ms)");
+                    "Rowlock node " + launch.settings().nodeId() + " serves Kafka clients on " + addresses
+                            + " (version " + Version.number()
+                            + ", data directory "
+                            + launch.directory().directory().root()
+                            + ", health and metrics on " + httpAddress()
+                            + ", cluster " + membership.registered().clusterId()
+                            + ", ready after " + (clock.wallMillis() - launch.begunAtMillis()) + " ms)");
+        }
+
+        private String httpAddress() {
+            String host = ConfigProvider.getConfig().getValue("quarkus.http.host", String.class);
+            String authority = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+            return http.getPort() > 0
+                    ? "http://" + authority + ":" + http.getPort()
+                    : "https://" + authority + ":" + http.getSecurePort();
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.rowlock.node.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Settings on the command line: {@code --rowlock.node-id=2} after the jar equals {@code -Drowlock.node-id=2} before it. */
@@ -13,18 +14,22 @@ public final class SettingArguments {
     }
 
     /**
-     * Sets a system property for each argument.
+     * Sets a system property for each argument, and returns the names.
      *
      * @throws IllegalArgumentException if an argument is not a setting; the message is for the operator
      */
-    public static void apply(List<String> arguments) {
+    public static List<String> apply(List<String> arguments) {
+        List<String> names = new ArrayList<>();
         for (String argument : arguments) {
             if (!isSetting(argument)) {
                 throw new IllegalArgumentException(problem(argument));
             }
             int equals = argument.indexOf('=');
-            System.setProperty(argument.substring(2, equals), argument.substring(equals + 1));
+            String name = argument.substring(2, equals);
+            System.setProperty(name, argument.substring(equals + 1));
+            names.add(name);
         }
+        return names;
     }
 
     static boolean isSetting(String argument) {

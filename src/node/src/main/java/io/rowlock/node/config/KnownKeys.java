@@ -39,9 +39,36 @@ final class KnownKeys {
     /** What is wrong with a key that is not known, with the nearest one that is: one sentence. */
     static String complaint(String key, String source) {
         if (key.startsWith(BROKER)) {
-            return key + ": " + brokerComplaint(key.substring(BROKER.length())) + " (" + source + ").";
+            return Texts.visible(key + ": " + brokerComplaint(key.substring(BROKER.length()))) + " (" + source + ").";
         }
-        return "Unknown setting " + key + DidYouMean.hint(key, neighbours(key)) + " (" + source + ").";
+        String name = key.substring(ROOT.length());
+        String advice = hint(key).isEmpty() || isKnown(BROKER + name) ? Spellings.ofKafkaName(name) : null;
+        return "Unknown setting " + Texts.visible(key) + (advice == null ? hint(key) : ": " + advice) + " (" + source
+                + ").";
+    }
+
+    /** Returns "; did you mean ...?" with the nearest known key, or an empty string. */
+    static String hint(String key) {
+        return DidYouMean.hint(key, neighbours(key));
+    }
+
+    static String variableHint(String variable) {
+        return DidYouMean.hint(
+                variable, neighbours("").stream().map(KnownKeys::toVariable).toList());
+    }
+
+    static boolean isRowlockOrQuarkus(String key) {
+        return key.startsWith(ROOT) || key.startsWith("quarkus.");
+    }
+
+    /** Removes a prefix such as {@code %prod.}. */
+    static String withoutProfile(String name) {
+        return name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
+    }
+
+    /** Approximates the key behind a name in either spelling. Hyphens that became underscores are not restored. */
+    static String dotted(String name) {
+        return withoutProfile(name).toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
     private static String brokerComplaint(String name) {

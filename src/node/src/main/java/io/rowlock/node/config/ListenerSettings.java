@@ -17,4 +17,9 @@ public record ListenerSettings(String name, String host, int port, Endpoint adve
     public boolean isForPeers() {
         return name.equals(PEER);
     }
+
+    /** Whether the advertised address works only through a proxy on this machine. */
+    public boolean needsProxy() {
+        return Hosts.isLoopback(host) && !Hosts.isLoopback(advertised.host());
+    }
 }

@@ -1,23 +1,23 @@
 package io.rowlock.node.config;
 
 import io.quarkus.runtime.configuration.ConfigUtils;
-import io.rowlock.broker.config.BrokerConfigs;
-import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.InvalidSettingException;
-import io.rowlock.broker.config.Setting;
+import io.rowlock.ports.RealDisk;
 import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.eclipse.microprofile.config.spi.ConfigSource;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads the settings from all the places that any Quarkus application reads, before Quarkus starts. */
 public final class NodeConfigReader {
@@ -27,10 +27,7 @@ public final class NodeConfigReader {
 
     private static final String URL = "quarkus.datasource.jdbc.url";
 
-    /** A source of properties names its file in the middle of a Java object's description. */
-    private static final Pattern FILE = Pattern.compile("\\[source=(?:file:)?([^\\]]+)]");
-
-    private static final Pattern EMPTY = Pattern.compile("property (\\S+) is defined as the empty String");
+    private static final RealDisk DISK = new RealDisk();
 
     /** What was read. */
     public record Result(NodeSettings settings, List<String> warnings) {}
@@ -39,18 +36,92 @@ public final class NodeConfigReader {
 
     /** @throws InvalidConfigException with one sentence about the first thing that is wrong */
     public static Result read() {
-        return read(withMappings(ConfigUtils.emptyConfigBuilder().addDiscoveredSources()));
+        return read(List.of());
+    }
+
+    /**
+     * Reads and checks the settings, and makes Quarkus read the files in the same way.
+     *
+     * @param argumentNames the names of the {@code --name=value} arguments
+     * @throws InvalidConfigException with one sentence about the first thing that is wrong
+     */
+    public static Result read(Collection<String> argumentNames) {
+        SettingsFiles files = new SettingsFiles(DISK);
+        Result result = read(
+                () -> ConfigUtils.emptyConfigBuilder().addDiscoveredSources(),
+                files,
+                Path.of(System.getProperty("user.dir")),
+                argumentNames);
+        FileOverlays.publish(files.overlays());
+        return result;
+    }
+
+    static Result read(
+            Supplier<SmallRyeConfigBuilder> sources,
+            SettingsFiles files,
+            Path workingDirectory,
+            Collection<String> argumentNames) {
+        try {
+            SmallRyeConfig original = load(sources, files, workingDirectory);
+            files.reread(original, sources);
+            SmallRyeConfig config = withMappings(sources.get().withSources(files.overlays()));
+            List<String> warnings = new ArrayList<>(files.warnings());
+            new UnreadFiles(DISK, workingDirectory, files.paths(), warnings::add)
+                    .check(config.getOptionalValues("quarkus.config.locations", String.class)
+                            .orElse(List.of()));
+            checkLogFile(config, workingDirectory);
+            return read(config, dataDirectory(original, workingDirectory), argumentNames, warnings);
+        } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException e) {
+            throw explained(e);
+        }
+    }
+
+    /** SmallRye names neither the file nor the line when it cannot load one, so this looks for the cause in the usual files. */
+    private static SmallRyeConfig load(
+            Supplier<SmallRyeConfigBuilder> sources, SettingsFiles files, Path workingDirectory) {
+        try {
+            return sources.get().build();
+        } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
+            Stream.of("config/application.properties", ".env")
+                    .map(workingDirectory::resolve)
+                    .filter(DISK::exists)
+                    .forEach(files::read);
+            String cause = e.getCause() == null ? "" : "; " + e.getCause();
+            throw new InvalidConfigException("A settings file cannot be loaded ("
+                    + String.valueOf(e.getMessage()).replaceFirst("SRCFG\\d+: ", "") + cause
+                    + "): check quarkus.config.locations, and write each backslash in its files as \\\\.");
+        }
+    }
+
+    /** Quarkus would print a stack trace and continue without the file. */
+    private static void checkLogFile(SmallRyeConfig config, Path workingDirectory) {
+        if (Stream.of("enabled", "enable")
+                .noneMatch(name -> text(config, "quarkus.log.file." + name, "").equalsIgnoreCase("true"))) {
+            return;
+        }
+        String key = "quarkus.log.file.path";
+        String value = text(config, key, "quarkus.log");
+        try {
+            Path file = workingDirectory.resolve(value);
+            if (!DISK.exists(file)) {
+                DISK.createDirectories(file.resolveSibling(""));
+                DISK.openOrCreate(file).close();
+            }
+        } catch (IOException | InvalidPathException e) {
+            throw Texts.wrong(key, value, "the path of a file that this user can create");
+        }
+    }
+
+    private static RuntimeException explained(RuntimeException failure) {
+        String sentence = ConfigFailures.sentence(failure);
+        return sentence == null ? failure : new InvalidConfigException(sentence);
     }
 
     static SmallRyeConfig withMappings(SmallRyeConfigBuilder sources) {
         try {
             return build(sources);
         } catch (ConfigValidationException e) {
-            // All values are texts, which can be wrong only by being empty.
-            Matcher empty = EMPTY.matcher(String.valueOf(e.getMessage()));
-            throw empty.find()
-                    ? new InvalidConfigException(empty.group(1) + " is empty: write a value, or leave the setting out.")
-                    : e;
+            throw explained(e);
         }
     }
 
@@ -69,62 +140,67 @@ public final class NodeConfigReader {
     }
 
     static Result read(SmallRyeConfig config) {
-        List<String> warnings = new ArrayList<>();
-        for (ConfigSource source : config.getConfigSources()) {
-            refuseUnknown(source, warnings);
-        }
+        return read(config, dataDirectory(config, Path.of("").toAbsolutePath()), List.of(), new ArrayList<>());
+    }
+
+    private static DataDirectory dataDirectory(SmallRyeConfig original, Path workingDirectory) {
+        return new DataDirectory(DISK, workingDirectory, text(original, DataDirectory.KEY, "data"));
+    }
+
+    private static Result read(
+            SmallRyeConfig config,
+            DataDirectory dataDirectory,
+            Collection<String> argumentNames,
+            List<String> warnings) {
+        new SettingNames(config, argumentNames, warnings::add).check();
+        checkValues(config, warnings);
+        NodeConfig node = config.getConfigMapping(NodeConfig.class);
+        List<ListenerSettings> listeners = Listeners.read(config.getConfigMapping(ListenersConfig.class));
+        Listeners.checkHttp(
+                text(config, "quarkus.http.host", "0.0.0.0"), text(config, "quarkus.http.port", "8080"), listeners);
+        String url = text(config, URL, "");
         NodeSettings settings = NodeSettings.of(
-                config.getConfigMapping(NodeConfig.class),
-                config.getConfigMapping(ListenersConfig.class),
+                node,
+                dataDirectory.resolve(node.dataDir(), warnings::add),
+                listeners,
                 config.getConfigMapping(LeaseConfig.class),
                 config.getConfigMapping(LogConfig.class),
                 config.getConfigMapping(HealthConfig.class),
-                brokerSettings(config),
-                config.getOptionalValue(URL, String.class)
-                        .filter(url -> !url.isBlank())
-                        .orElse(null),
-                config.getOptionalValue(START_TIMEOUT, String.class).orElse(""));
+                BrokerValues.read(config, url.isBlank(), warnings::add),
+                url.isBlank() ? null : url,
+                text(config, START_TIMEOUT, ""));
+        if (url.isBlank() && !text(config, "quarkus.datasource.username", "").isEmpty()) {
+            warnings.add("quarkus.datasource.username is ignored: " + URL
+                    + " is not set, so the node runs the embedded PostgreSQL");
+        }
         return new Result(settings, warnings);
     }
 
-    private static void refuseUnknown(ConfigSource source, List<String> warnings) {
-        for (String name : new TreeSet<>(source.getPropertyNames())) {
-            if (source instanceof EnvConfigSource) {
-                if (name.startsWith("ROWLOCK_") && KnownKeys.ofVariable(name) == null) {
-                    warnings.add("The environment variable " + name + " means nothing to Rowlock and is left alone");
-                }
-            } else {
-                String key = name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
-                if (key.startsWith(KnownKeys.ROOT) && !KnownKeys.isKnown(key)) {
-                    throw new InvalidConfigException(KnownKeys.complaint(key, describe(source)));
+    private static String text(SmallRyeConfig config, String key, String fallback) {
+        return config.getOptionalValue(key, String.class).orElse(fallback);
+    }
+
+    /** SmallRye treats an optional setting with an unresolved reference as unset, which would silently select the default. */
+    private static void checkValues(SmallRyeConfig config, List<String> warnings) {
+        Set<String> keys = new TreeSet<>();
+        config.getPropertyNames().forEach(keys::add);
+        keys.removeIf(key -> !KnownKeys.isRowlockOrQuarkus(key));
+        for (String key : keys) {
+            ConfigValue value = config.getConfigValue(key);
+            for (ConfigValidationException.Problem problem : value.getProblems()) {
+                // Quarkus' own defaults, and the URL of the embedded PostgreSQL, are not known yet.
+                if (key.startsWith(KnownKeys.ROOT) || !problem.getMessage().contains("expand value quarkus.")) {
+                    throw new InvalidConfigException(ConfigFailures.sentence(problem.getMessage()));
                 }
             }
-        }
-    }
-
-    private static String describe(ConfigSource source) {
-        String name = source.getName();
-        if (name.startsWith("SysPropConfigSource")) {
-            return "given on the command line";
-        }
-        Matcher file = FILE.matcher(name);
-        return "found in " + (file.find() ? file.group(1) : name);
-    }
-
-    private static BrokerSettings brokerSettings(SmallRyeConfig config) {
-        Map<String, String> values = new HashMap<>();
-        for (Setting setting : BrokerConfigs.all()) {
-            config.getOptionalValue(KnownKeys.BROKER + setting.name(), String.class)
-                    .ifPresent(value -> values.put(setting.name(), value));
-        }
-        try {
-            return BrokerSettings.of(values);
-        } catch (InvalidSettingException e) {
-            String message = String.valueOf(e.getMessage());
-            throw new InvalidConfigException(
-                    KnownKeys.BROKER + e.settingName() + ": " + message + (message.endsWith(".") ? "" : "."));
-        } catch (NoSuchElementException e) {
-            throw new InvalidConfigException("A setting refers to another that does not exist: " + e.getMessage());
+            String text = value.getValue();
+            boolean secret = ValueCleanup.isSecret(key)
+                    || (key.equals(URL) && text != null && ValueCleanup.containsPassword(text));
+            if (secret && text != null && ValueCleanup.looksDecorated(text)) {
+                warnings.add(
+                        key
+                                + " has quotes, blanks or a # remark, which count as part of the secret: remove them if they are not");
+            }
         }
     }
 }

@@ -1,21 +1,14 @@
 package io.rowlock.node.config;
 
-import io.rowlock.broker.cluster.Endpoint;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.Durability;
 import io.rowlock.ports.SystemLimits;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.file.InvalidPathException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +44,7 @@ public record NodeSettings(
     private static final int FEWEST_OPEN_FILES = 16;
     private static final int MOST_OPEN_FILES = 10_000_000;
     private static final int OPEN_FILES_ENOUGH = 10_000;
-    private static final Pattern LISTENER_NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
-    private static final Set<String> EVERY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
-    private static final Map<String, Integer> DEFAULT_PORTS = Map.of("client", 9092, ListenerSettings.PEER, 9093);
+    private static final Pattern RACK_MISTAKE = Pattern.compile("^[" + ValueCleanup.QUOTES + "]|\"$|\\$\\(|\\p{Cntrl}");
 
     public NodeSettings {
         listeners = List.copyOf(listeners);
@@ -64,10 +55,23 @@ public record NodeSettings(
         return listeners.stream().filter(one -> one.isForPeers() == forPeers).toList();
     }
 
+    /**
+     * @param diskBytes the size of the data directory's file system; 0 if it reports none
+     * @throws InvalidConfigException if the disk reserve leaves no room for any record
+     */
+    public void checkDiskSize(long diskBytes) {
+        if (diskBytes > 0 && diskReserveBytes >= diskBytes) {
+            throw new InvalidConfigException("rowlock.log.disk-reserve is " + diskReserveBytes
+                    + " bytes, but the disk of the data directory has only " + diskBytes
+                    + ", so no record could be stored: write a smaller reserve.");
+        }
+    }
+
     /** @throws InvalidConfigException for the first value that is wrong */
     static NodeSettings of(
             NodeConfig node,
-            ListenersConfig listeners,
+            Path dataDir,
+            List<ListenerSettings> listeners,
             LeaseConfig lease,
             LogConfig log,
             HealthConfig health,
@@ -83,9 +87,13 @@ public record NodeSettings(
         }
         return new NodeSettings(
                 Texts.wholeNumber("rowlock.node-id", node.nodeId(), 0, Integer.MAX_VALUE),
-                dataDir(node.dataDir()),
-                node.rack().map(String::strip).filter(rack -> !rack.isEmpty()).orElse(null),
-                listeners(listeners.byName()),
+                dataDir,
+                node.rack()
+                        .map(String::strip)
+                        .filter(rack -> !rack.isEmpty())
+                        .map(NodeSettings::rack)
+                        .orElse(null),
+                listeners,
                 Texts.duration("rowlock.lease.ttl", lease.ttl(), SHORTEST_TTL, LONGEST_TTL),
                 Texts.duration(
                         "rowlock.health.stuck-after", health.stuckAfter(), Duration.ofSeconds(1), Duration.ofHours(1)),
@@ -114,65 +122,18 @@ public record NodeSettings(
         return (int) Math.max(FEWEST_OPEN_FILES, Math.min(OPEN_FILES_ENOUGH, processLimit / 2));
     }
 
-    private static Path dataDir(String value) {
-        try {
-            if (!value.isBlank()) {
-                return Path.of(value.strip());
-            }
-        } catch (InvalidPathException e) {
-            // Falls through to the same answer as no path at all.
-        }
-        throw Texts.wrong("rowlock.data-dir", value, "the path of a directory");
-    }
-
-    private static List<ListenerSettings> listeners(Map<String, ListenersConfig.Listener> byName) {
-        List<ListenerSettings> listeners = new TreeMap<>(byName)
-                .entrySet().stream()
-                        .map(entry -> listener(entry.getKey(), entry.getValue()))
-                        .toList();
-        Map<Integer, List<ListenerSettings>> byPort =
-                listeners.stream().collect(Collectors.groupingBy(ListenerSettings::port));
-        byPort.values().stream().filter(same -> same.size() > 1).findFirst().ifPresent(same -> {
-            throw new InvalidConfigException("Listeners " + same.get(0).name() + " and "
-                    + same.get(1).name() + " both have port " + same.get(0).port() + ": write different ports.");
-        });
-        return listeners;
-    }
-
-    private static ListenerSettings listener(String name, ListenersConfig.Listener config) {
-        String prefix = KnownKeys.LISTENERS + name + ".";
-        if (!LISTENER_NAME.matcher(name).matches()) {
+    /** Kafka's protocol limits a string to 32,767 bytes. */
+    private static String rack(String rack) {
+        if (rack.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE) {
             throw new InvalidConfigException(
-                    "'" + name + "' cannot name a listener: write a lower-case letter, and then"
-                            + " up to 62 lower-case letters, digits and hyphens.");
+                    "rowlock.rack is longer than 32767 bytes: write a name such as eu-west-1a.");
         }
-        String portText = config.port().orElse(DEFAULT_PORTS.containsKey(name) ? "" + DEFAULT_PORTS.get(name) : "");
-        int port = Texts.wholeNumber(prefix + "port", portText, 1, 65_535);
-        String host = config.host().strip();
-        String protocol = config.protocol().strip();
-        if (!protocol.equals("PLAINTEXT")) {
-            throw Texts.wrong(prefix + "protocol", protocol, "PLAINTEXT, which is all that is served so far");
-        }
-        String advertisedHost = config.advertisedHost()
-                .map(String::strip)
-                .filter(text -> !text.isEmpty())
-                .orElseGet(() -> EVERY_ADDRESS.contains(host) ? machineName() : host);
-        if (EVERY_ADDRESS.contains(advertisedHost)) {
+        if (RACK_MISTAKE.matcher(rack).find()) {
             throw Texts.wrong(
-                    prefix + "advertised-host", advertisedHost, "a name or an address that clients can connect to");
+                    "rowlock.rack",
+                    rack,
+                    "a name such as eu-west-1a, without stray quotes, $(...) or control characters");
         }
-        int advertisedPort = config.advertisedPort()
-                .map(text -> Texts.wholeNumber(prefix + "advertised-port", text, 1, 65_535))
-                .orElse(port);
-        return new ListenerSettings(name, host, port, new Endpoint(advertisedHost, advertisedPort, protocol));
-    }
-
-    private static String machineName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            throw new InvalidConfigException("This machine does not know its own name (" + e.getMessage()
-                    + "): write what clients connect to into rowlock.listeners.client.advertised-host.");
-        }
+        return rack;
     }
 }

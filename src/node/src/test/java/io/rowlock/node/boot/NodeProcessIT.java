@@ -2,16 +2,20 @@ package io.rowlock.node.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.node.cli.Version;
 import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,6 +25,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -212,6 +217,50 @@ class NodeProcessIT {
                 Files.createDirectories(directory.resolve("config")).resolve("application.properties"),
                 "rowlock.log.durabilty=async\n");
         assertRefused(ExitCode.CONFIGURATION, "did you mean rowlock.log.durability?");
+    }
+
+    @Test
+    void readsAFileFromAWindowsEditorAndNamesKafkasSettings() throws Exception {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("config")).resolve("application.properties"),
+                "\ufeffquarkus.http.host=\"127.0.0.1\"\r\nrowlock.data-dir=data # default\r\nlog.retention.hours=-1\r\n");
+        try (NodeProcess node = start("num.partitions=3", "colour=blue")) {
+            assertThat(node.awaitReady())
+                    .contains(
+                            "version " + Version.number(),
+                            "data directory " + directory.toRealPath().resolve("data") + ",")
+                    .contains("http://127.0.0.1:" + node.httpPort());
+            awaitHealth(node, "live");
+            CompletableFuture<Void> probes = CompletableFuture.runAsync(() -> connectUntilRefused(node.httpPort()));
+            assertThat(node.terminate()).isEqualTo(143);
+            probes.get();
+            assertThat(String.join("\n", node.output()))
+                    .contains("write rowlock.broker.log.retention.hours", "write rowlock.broker.num.partitions")
+                    .contains("colour on the command line is ignored")
+                    .doesNotContain("\tat ");
+        }
+    }
+
+    private static void connectUntilRefused(int port) {
+        try {
+            while (true) {
+                try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                    socket.getOutputStream().write("GET /q/metrics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                    socket.getInputStream().readAllBytes();
+                }
+            }
+        } catch (IOException refused) {
+            // The node has closed its port.
+        }
+    }
+
+    @Test
+    void aWrongValueForQuarkusEndsWithOneSentence() throws Exception {
+        String url = "jdbc:postgresql://127.0.0.1:" + FreePorts.take() + "/unused";
+        try (NodeProcess node = start("quarkus.http.idle-timeout=soon", "quarkus.datasource.jdbc.url=" + url)) {
+            assertThat(node.awaitExit()).isEqualTo(ExitCode.CONFIGURATION.code());
+            assertThat(node.output()).singleElement().asString().startsWith("quarkus.http.idle-timeout is 'soon'");
+        }
     }
 
     @Test

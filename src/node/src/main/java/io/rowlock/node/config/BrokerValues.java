@@ -1,0 +1,144 @@
+package io.rowlock.node.config;
+
+import io.rowlock.broker.config.BrokerConfigs;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.Setting;
+import io.rowlock.broker.config.TopicSettings;
+import io.smallrye.config.SmallRyeConfig;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Reads the settings below {@code rowlock.broker.}: converts units, and rejects values with which clients could not work. */
+final class BrokerValues {
+
+    private static final Pattern SIZE = Pattern.compile("bytes|buffer\\.size|throttled\\.rate");
+    private static final Map<String, Duration> TIME_UNITS = Map.of(
+            "ms", Duration.ofMillis(1),
+            "seconds", Duration.ofSeconds(1),
+            "minutes", Duration.ofMinutes(1),
+            "hours", Duration.ofHours(1));
+
+    /** The header of a record batch and one empty record. */
+    private static final int SMALLEST_BATCH_BYTES = 68;
+
+    /** Room for the request header, a topic name and the smallest batch. */
+    private static final int SMALLEST_REQUEST_BYTES = 128;
+
+    /** CreateTopics accepts no more partitions in one request. */
+    private static final int PARTITIONS_MAX = 10_000;
+
+    private BrokerValues() {}
+
+    /** @param alone whether the node runs the embedded PostgreSQL, and so is the only node */
+    static BrokerSettings read(SmallRyeConfig config, boolean alone, Consumer<String> warnings) {
+        Map<String, String> written = new HashMap<>();
+        Map<String, String> values = new HashMap<>();
+        for (Setting setting : BrokerConfigs.all()) {
+            config.getOptionalValue(KnownKeys.BROKER + setting.name(), String.class)
+                    .ifPresent(value -> {
+                        written.put(setting.name(), value);
+                        values.put(setting.name(), withoutUnit(setting.name(), value));
+                    });
+        }
+        try {
+            BrokerSettings settings = BrokerSettings.of(values);
+            checkLimits(settings);
+            if (alone && settings.defaultReplicationFactor() > 1) {
+                warnings.accept(
+                        KnownKeys.BROKER + "default.replication.factor is " + settings.defaultReplicationFactor()
+                                + ", but a node with the embedded PostgreSQL is alone, so topics cannot be created with that default:"
+                                + " write 1, or set quarkus.datasource.jdbc.url to form a cluster");
+            }
+            warnAboutBatchSize(settings, warnings);
+            return settings;
+        } catch (InvalidSettingException e) {
+            String name = e.settingName();
+            String value = written.getOrDefault(name, "");
+            String message = Texts.visible(String.valueOf(e.getMessage())).replaceFirst("\\.$", "");
+            String original = value.equals(values.getOrDefault(name, "")) ? "" : " is '" + value + "'";
+            throw new InvalidConfigException(KnownKeys.BROKER + name + original + ": " + message + ".");
+        }
+    }
+
+    /** Converts {@code 2Gi} or {@code 7d} to the unit in the setting's name. Returns anything else unchanged. */
+    private static String withoutUnit(String name, String value) {
+        if (SIZE.matcher(name).find()) {
+            Long bytes = Texts.parseBytes(value);
+            return bytes == null ? value : bytes.toString();
+        }
+        String unitName = name.substring(name.lastIndexOf('.') + 1);
+        Duration unit = TIME_UNITS.get(unitName);
+        Duration time = Texts.parseDuration(value);
+        // In a retention time, 1M could mean a month.
+        if (unit == null || time == null || value.endsWith("M")) {
+            return value;
+        }
+        if (time.toMillis() % unit.toMillis() != 0) {
+            throw Texts.wrong(KnownKeys.BROKER + name, value, "a whole number of " + unitName);
+        }
+        return Long.toString(time.toMillis() / unit.toMillis());
+    }
+
+    private static void checkLimits(BrokerSettings settings) {
+        BrokerSettings.GroupValues groups = settings.groups();
+        atLeast("max.connections", settings.maxConnections(), 1, "or no client can connect");
+        atLeast(
+                "socket.request.max.bytes",
+                settings.socketRequestMaxBytes(),
+                SMALLEST_REQUEST_BYTES,
+                "or no request fits");
+        atLeast("message.max.bytes", settings.messageMaxBytes(), SMALLEST_BATCH_BYTES, "or no record fits");
+        atLeast("offset.metadata.max.bytes", groups.offsetMetadataMax(), 0, "or no offset can be committed");
+        atLeast("group.max.session.timeout.ms", groups.sessionTimeoutMaxMs(), 1, "or no consumer can join a group");
+        atMost(
+                "group.min.session.timeout.ms",
+                groups.sessionTimeoutMinMs(),
+                groups.sessionTimeoutMaxMs(),
+                "the value of group.max.session.timeout.ms");
+        atMost("num.partitions", settings.numPartitions(), PARTITIONS_MAX, "the limit for creating a topic");
+        atMost(
+                "default.replication.factor",
+                settings.defaultReplicationFactor(),
+                Short.MAX_VALUE,
+                "the limit of Kafka's protocol");
+        TopicSettings topics = settings.topicDefaults();
+        atMost(
+                "log.cleaner.min.compaction.lag.ms",
+                topics.minCompactionLagMs(),
+                topics.maxCompactionLagMs(),
+                "the value of log.cleaner.max.compaction.lag.ms");
+    }
+
+    /** Smaller batches still work, so these are not errors. */
+    private static void warnAboutBatchSize(BrokerSettings settings, Consumer<String> warnings) {
+        if (settings.messageMaxBytes() <= BrokerSettings.DEFAULTS.messageMaxBytes()) {
+            return;
+        }
+        String prefix =
+                KnownKeys.BROKER + "message.max.bytes is " + settings.messageMaxBytes() + ", but " + KnownKeys.BROKER;
+        if (settings.messageMaxBytes() > settings.socketRequestMaxBytes()) {
+            warnings.accept(prefix + "socket.request.max.bytes limits requests to " + settings.socketRequestMaxBytes()
+                    + ": raise that too");
+        }
+        if (settings.messageMaxBytes() > settings.topicDefaults().segmentBytes()) {
+            warnings.accept(prefix + "log.segment.bytes limits batches to "
+                    + settings.topicDefaults().segmentBytes() + ": raise that too");
+        }
+    }
+
+    private static void atLeast(String name, long value, long min, String reason) {
+        if (value < min) {
+            throw Texts.wrong(KnownKeys.BROKER + name, Long.toString(value), "at least " + min + ", " + reason);
+        }
+    }
+
+    private static void atMost(String name, long value, long max, String reason) {
+        if (value > max) {
+            throw Texts.wrong(KnownKeys.BROKER + name, Long.toString(value), "at most " + max + ", " + reason);
+        }
+    }
+}
