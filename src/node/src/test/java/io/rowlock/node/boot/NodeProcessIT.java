@@ -245,7 +245,8 @@ class NodeProcessIT {
         try {
             while (true) {
                 try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                    socket.getOutputStream().write("GET /q/metrics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                    socket.getOutputStream()
+                            .write("GET /q/metrics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                     socket.getInputStream().readAllBytes();
                 }
             }
