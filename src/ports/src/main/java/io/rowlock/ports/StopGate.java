@@ -42,6 +42,7 @@ public final class StopGate {
     }
 
     /** Drops all later calls and waits for those in progress. Must not be called from one of them. */
+    @SuppressWarnings("LockNotBeforeTry") // the lock is taken only to wait for the readers
     public void close() {
         closed = true;
         calls.writeLock().lock();

@@ -1,7 +1,7 @@
 package io.rowlock.node.config;
 
-import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +11,7 @@ final class Hosts {
     /** Allows underscores, as Docker's DNS does. */
     private static final Pattern NAME = Pattern.compile("(?=.{1,253}$)(\\w[\\w-]{0,62}\\.)*+(\\w[\\w-]{0,62})?");
 
+    private static final Pattern IPV4 = Pattern.compile("((25[0-5]|2[0-4]\\d|[01]?\\d?\\d)(\\.(?=.)|$)){4}");
     private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[\\d.]+");
 
     private Hosts() {}
@@ -54,7 +55,13 @@ final class Hosts {
         return one.equalsIgnoreCase(other) || isWildcard(one) || isWildcard(other);
     }
 
+    /** Returns null unless the host is an IP address. The JDK never looks up a valid IPv4 address or a text in brackets. */
     private static @Nullable InetAddress address(String host) {
-        return NetUtil.createInetAddressFromIpAddressString(host);
+        boolean ipv6 = host.contains(":");
+        try {
+            return ipv6 || IPV4.matcher(host).matches() ? InetAddress.getByName(ipv6 ? "[" + host + "]" : host) : null;
+        } catch (UnknownHostException notAnAddress) {
+            return null;
+        }
     }
 }

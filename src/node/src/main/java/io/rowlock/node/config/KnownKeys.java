@@ -22,6 +22,7 @@ final class KnownKeys {
 
     private static final String LISTENER_KEYS = "host|port|advertised-host|advertised-port|protocol";
     private static final Pattern LISTENER = Pattern.compile("rowlock\\.listeners\\.[^.]+\\.(" + LISTENER_KEYS + ")");
+    private static final Pattern NOT_IN_A_VARIABLE = Pattern.compile("[^A-Z0-9\u0001]");
 
     private static final Set<String> FIXED = NodeKey.ALL.stream()
             .map(NodeKey::name)
@@ -112,6 +113,6 @@ final class KnownKeys {
     }
 
     static String toVariable(String key) {
-        return key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9\u0001]", "_");
+        return NOT_IN_A_VARIABLE.matcher(key.toUpperCase(Locale.ROOT)).replaceAll("_");
     }
 }
