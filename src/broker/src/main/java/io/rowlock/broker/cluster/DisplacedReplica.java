@@ -4,8 +4,7 @@ import java.util.UUID;
 
 /**
  * A replica that had all acknowledged records when its node registered with another data directory, as after a start without its
- * volume. It still has them for as long as the partition has had no leader, so it may lead again when its directory returns. Both
- * metadata stores decide by this class.
+ * volume. It still has them for as long as the partition has had no leader, so it may lead again when its directory returns.
  *
  * @param directoryId the directory that holds the replica
  * @param brokerEpoch of the last registration with that directory
@@ -24,10 +23,5 @@ public record DisplacedReplica(UUID directoryId, long brokerEpoch, int leaderEpo
     public boolean isIntact(NodeRegistration node, UUID topicId) {
         return !node.mayLackOf(topicId)
                 && (node.lastBrokerEpoch() == NodeRegistration.UNKNOWN_EPOCH || node.lastBrokerEpoch() == brokerEpoch);
-    }
-
-    /** Makes an intact replica that missed nothing the leader. An offline one rejoins the ISR, and leads once its log is open. */
-    public static PartitionInfo restore(PartitionInfo p, int nodeId) {
-        return PartitionRules.restored(p, nodeId);
     }
 }

@@ -1,106 +1,88 @@
 package io.rowlock.broker.cluster;
 
+import io.rowlock.broker.cluster.rules.ChangeSummary;
+import io.rowlock.broker.cluster.rules.Lease;
+import io.rowlock.broker.cluster.rules.MetadataReader;
+import io.rowlock.broker.cluster.rules.MetadataTransaction;
+import io.rowlock.broker.cluster.rules.Nodes;
+import io.rowlock.broker.cluster.rules.RestoreRules;
+import io.rowlock.broker.cluster.rules.StateMachineStore;
+import io.rowlock.broker.cluster.rules.StoredReport;
+import io.rowlock.broker.cluster.rules.StoredTopic;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's metadata in the memory of one process, for tests and for brokers embedded into them: every promise of
- * {@link MetadataStore} and {@link LeadershipStore} but durability. Nodes of the same process share one instance. Answers at once,
- * on the caller's thread.
+ * A cluster's metadata in the memory of one process, for tests and embedded brokers. It meets every contract of {@link MetadataStore}
+ * and {@link LeadershipStore} except durability. Nodes in one process share an instance. Calls complete on the caller's thread.
  */
-public final class InMemoryMetadataStore implements MetadataStore, LeadershipStore {
+public final class InMemoryMetadataStore extends StateMachineStore {
 
-    /** So many ids are more than one process gives out. */
+    /** One process gives out fewer producer ids than this many bits hold. */
     private static final int PRODUCER_IDS_BITS = 32;
 
-    private final List<Runnable> hints;
-    private final InMemoryCluster cluster;
-    private final InMemoryNodes nodes;
-    private final InMemoryLeadership leadership;
-    private final InMemoryTopics topics;
-    private final InMemoryHistory history;
-    private final Map<PartitionId, PartitionProgress> progress;
-    private final Map<PartitionId, RetentionReport> retention;
+    /** A node that is more versions behind reads everything. */
+    private static final int VERSIONS_RETAINED = 1_000;
+
+    /** The state that all nodes' views of the store share. Guarded by its monitor. */
+    private static final class Shared {
+        final Clock clock;
+        final List<Runnable> hints = new CopyOnWriteArrayList<>();
+        final Map<PartitionId, PartitionProgress> progress = new HashMap<>();
+        final Map<PartitionId, RetentionReport> retention = new HashMap<>();
+        InMemoryRows rows;
+        private long lastId;
+
+        Shared(Clock clock, String clusterId) {
+            this.clock = clock;
+            this.rows = new InMemoryRows(clusterId, newId());
+        }
+
+        UUID newId() {
+            return new UUID(++lastId, 0);
+        }
+    }
+
+    private final Shared shared;
     private final HistoryWitness witness;
 
     /** A new cluster. */
     public InMemoryMetadataStore(Clock clock, RandomSource random) {
-        this(clock, randomClusterId(random));
+        this(new Shared(clock, randomClusterId(random)), HistoryWitness.NONE);
     }
 
-    /**
-     * The cluster of an earlier process, which ended with this image or an earlier one, however it ended. It goes on as if all
-     * nodes had been killed.
-     */
+    /** Continues the cluster of an earlier process from its last image or an earlier one, as if all nodes had been killed. */
     public InMemoryMetadataStore(Clock clock, MetadataImage before) {
-        this(clock, before.clusterId());
-        cluster.restore(before);
-        // Nobody noted which ids that process gave out, but it registered a node before it gave out any.
-        cluster.skipProducerIds(cluster.lastBrokerEpoch() << PRODUCER_IDS_BITS);
+        this(new Shared(clock, before.clusterId()), HistoryWitness.NONE);
+        InMemoryRows rows = shared.rows;
+        long lastBrokerEpoch =
+                before.nodes().stream().mapToLong(NodeInfo::brokerEpoch).max().orElse(0);
+        rows.cluster = new MetadataReader.Cluster(before.clusterId(), before.version(), lastBrokerEpoch);
+        rows.brokerConfigs = before.brokerOverrides();
+        before.topics().forEach(rows::put);
+        before.nodes().forEach(node -> rows.nodes.put(node.id(), node));
+        // The image has no producer ids, but each process registers a node before it gives out any.
+        rows.nextProducerId = lastBrokerEpoch << PRODUCER_IDS_BITS;
     }
 
-    private InMemoryMetadataStore(Clock clock, String clusterId) {
-        this.hints = new CopyOnWriteArrayList<>();
-        this.cluster = new InMemoryCluster(clock, clusterId);
-        this.nodes = new InMemoryNodes(cluster);
-        this.leadership = new InMemoryLeadership(cluster);
-        this.topics = new InMemoryTopics(cluster);
-        this.history = new InMemoryHistory(cluster);
-        this.progress = new HashMap<>();
-        this.retention = new HashMap<>();
-        this.witness = HistoryWitness.NONE;
-    }
-
-    private InMemoryMetadataStore(InMemoryMetadataStore shared, HistoryWitness witness) {
-        this.hints = shared.hints;
-        this.cluster = shared.cluster;
-        this.nodes = shared.nodes;
-        this.leadership = shared.leadership;
-        this.topics = shared.topics;
-        this.history = shared.history;
-        this.progress = shared.progress;
-        this.retention = shared.retention;
+    private InMemoryMetadataStore(Shared shared, HistoryWitness witness) {
+        this.shared = shared;
         this.witness = witness;
-    }
-
-    /** The same cluster, as a node reaches it that has seen something of it before. */
-    public InMemoryMetadataStore seenBy(HistoryWitness node) {
-        return new InMemoryMetadataStore(this, node);
-    }
-
-    /** Keeps a copy of everything but reports of progress; running what this returns puts the store back to it. */
-    public Runnable backUp() {
-        synchronized (cluster) {
-            Runnable restoreCluster = cluster.backUp();
-            Runnable restoreHistory = history.backUp();
-            return () -> {
-                synchronized (cluster) {
-                    restoreCluster.run();
-                    restoreHistory.run();
-                }
-            };
-        }
-    }
-
-    /** Says to go on without what a node has, where partitions wait for it after the store was put back. */
-    public void goOnWithout(int nodeId) {
-        synchronized (cluster) {
-            history.goOnWithout(nodeId);
-        }
     }
 
     private static String randomClusterId(RandomSource random) {
@@ -110,66 +92,88 @@ public final class InMemoryMetadataStore implements MetadataStore, LeadershipSto
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }
 
+    /** The same cluster for a node that remembers what it has seen, and so detects a restore. */
+    public InMemoryMetadataStore seenBy(HistoryWitness node) {
+        return new InMemoryMetadataStore(shared, node);
+    }
+
+    /** Copies everything except progress reports. Running the result restores that copy. */
+    public Runnable backUp() {
+        synchronized (shared) {
+            currentMark();
+            InMemoryRows copy = shared.rows.copy();
+            return () -> {
+                synchronized (shared) {
+                    shared.rows = copy.copy();
+                }
+            };
+        }
+    }
+
+    /** The operator's SQL function {@code go_on_without}: recovering partitions stop waiting for this node. */
+    public void goOnWithout(int nodeId) {
+        synchronized (shared) {
+            InMemoryRows rows = shared.rows;
+            Nodes nodes = reader().nodes();
+            reader().recoveringOn(nodeId).forEach((id, row) -> {
+                StoredReport report = rows.replicaReports.get(Map.entry(id, nodeId));
+                boolean canLead = report != null
+                        && report.isCurrent(row.info(), nodes)
+                        && nodes.isLive(nodeId)
+                        && !row.info().offlineReplicas().contains(nodeId);
+                if (!canLead) {
+                    rows.replicaReports.put(Map.entry(id, nodeId), new StoredReport(id, nodeId, 0, null));
+                }
+            });
+            if (!nodes.isLive(nodeId)) {
+                rows.searchedNodes.replace(nodeId, true);
+            }
+        }
+    }
+
     @Override
-    public CompletionStage<RegistrationResult> register(NodeRegistration node) {
-        return answer(() -> nodes.register(node));
+    protected <T> CompletionStage<T> transact(Mode mode, Function<MetadataTransaction, T> rule) {
+        return checked(() -> mode == Mode.DRY_RUN ? rule.apply(new MetadataTransaction(reader())) : commit(rule));
+    }
+
+    @Override
+    protected CompletionStage<Map<UUID, Integer>> countDependentRows(List<UUID> topicIds) {
+        return locked(() -> reader().topics(topicIds, List.of()).stream()
+                .collect(Collectors.toMap(StoredTopic::id, StoredTopic::partitionCount)));
     }
 
     @Override
     public CompletionStage<LeaseRenewal> renewLease(int nodeId, long brokerEpoch, Duration ttl) {
-        return answerAnybody(() -> nodes.renew(nodeId, brokerEpoch, ttl));
-    }
-
-    @Override
-    public CompletionStage<Void> releaseLease(int nodeId, long brokerEpoch) {
-        return this.<@Nullable Void>answer(() -> {
-            nodes.release(nodeId, brokerEpoch);
-            return null;
+        return locked(() -> {
+            InMemoryRows rows = shared.rows;
+            NodeInfo node = rows.nodes.get(nodeId);
+            Lease lease = rows.leases.get(nodeId);
+            if (lease == null || !reader().nodes().isServing(nodeId, brokerEpoch)) {
+                return node != null && node.brokerEpoch() > brokerEpoch ? LeaseRenewal.REPLACED : LeaseRenewal.FENCED;
+            }
+            long now = shared.clock.monotonicNanos();
+            rows.leases.put(
+                    nodeId, new Lease(now, now + ttl.toNanos(), lease.isFresh(now) ? lease.steadySinceNanos() : now));
+            // A simulated clock can give a report and a later renewal the same time.
+            rows.refusals.removeIf(report -> report.peer() == nodeId);
+            return LeaseRenewal.CONFIRMED;
         });
     }
 
     @Override
     public CompletionStage<MetadataDelta> changesSince(long since) {
-        return answer(() -> cluster.since(since));
-    }
-
-    @Override
-    public CompletionStage<List<CreateTopicResult>> createTopics(List<NewTopic> newTopics) {
-        return answer(() -> topics.create(newTopics));
-    }
-
-    @Override
-    public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds) {
-        return answer(() -> {
-            progress.keySet().removeIf(id -> topicIds.contains(id.topicId()));
-            retention.keySet().removeIf(id -> topicIds.contains(id.topicId()));
-            return topics.delete(topicIds);
-        });
-    }
-
-    @Override
-    public CompletionStage<List<AlterConfigsResult>> alterConfigs(List<ConfigChange> changes) {
-        return answer(() -> topics.alterConfigs(changes));
-    }
-
-    @Override
-    public CompletionStage<List<AddPartitionsResult>> addPartitions(List<NewPartitions> additions) {
-        return answer(() -> topics.addPartitions(additions));
-    }
-
-    @Override
-    public CompletionStage<Long> allocateProducerIds(int count) {
-        return answer(() -> cluster.allocateProducerIds(count));
+        return checked(() -> shared.rows.changesSince(since));
     }
 
     @Override
     public CompletionStage<Void> reportProgress(List<PartitionProgress> reports) {
-        return this.<@Nullable Void>answerAnybody(() -> {
+        return this.<@Nullable Void>locked(() -> {
             for (PartitionProgress report : reports) {
-                PartitionId id = new PartitionId(report.topicId(), report.partition());
-                if (cluster.partition(id) != null) {
-                    progress.merge(id, report, (before, now) -> now.isNewerThan(before) ? now : before);
-                }
+                merge(
+                        shared.progress,
+                        new PartitionId(report.topicId(), report.partition()),
+                        report,
+                        report::isNewerThan);
             }
             return null;
         });
@@ -177,167 +181,131 @@ public final class InMemoryMetadataStore implements MetadataStore, LeadershipSto
 
     @Override
     public CompletionStage<Void> reportRetention(List<RetentionReport> reports) {
-        return this.<@Nullable Void>answerAnybody(() -> {
+        return this.<@Nullable Void>locked(() -> {
             for (RetentionReport report : reports) {
                 PartitionId id = new PartitionId(report.topicId(), report.partition());
-                if (cluster.partition(id) != null) {
-                    retention.merge(
-                            id, report, (before, now) -> now.leaderEpoch() >= before.leaderEpoch() ? now : before);
-                }
+                merge(shared.retention, id, report, before -> report.leaderEpoch() >= before.leaderEpoch());
             }
             return null;
         });
     }
 
-    @Override
-    public CompletionStage<List<InSyncResult>> alterInSync(int nodeId, long brokerEpoch, List<InSyncChange> changes) {
-        return answer(() -> leadership.alterInSync(nodeId, brokerEpoch, changes));
-    }
-
-    @Override
-    public CompletionStage<Set<Integer>> deposeLapsed(int nodeId, long brokerEpoch) {
-        return answer(() -> nodes.deposeLapsed(nodeId, brokerEpoch));
-    }
-
-    @Override
-    public CompletionStage<Boolean> testifyRefused(int witness, long witnessEpoch, int refusing, long refusingEpoch) {
-        return answer(() -> nodes.testify(witness, witnessEpoch, refusing, refusingEpoch));
-    }
-
-    @Override
-    public CompletionStage<Integer> testifySilent(
-            int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard) {
-        return answer(() -> leadership.testifySilent(witness, witnessEpoch, silent, silentEpoch, heard));
-    }
-
-    @Override
-    public CompletionStage<Long> handOver(int nodeId, long brokerEpoch) {
-        return answer(() -> nodes.handOver(nodeId, brokerEpoch));
-    }
-
-    @Override
-    public CompletionStage<Boolean> reportReplicas(
-            int nodeId, long brokerEpoch, Map<PartitionId, ReplicaCondition> conditions) {
-        return answer(() -> leadership.report(nodeId, brokerEpoch, conditions));
-    }
-
-    @Override
-    public CompletionStage<Map<PartitionId, ElectionOutcome>> elect(ElectionType type, Set<PartitionId> partitions) {
-        return answer(() -> {
-            Set<PartitionId> waiting = type == ElectionType.UNCLEAN ? history.recoveringOf(partitions) : Set.of();
-            Set<PartitionId> others = new HashSet<>(partitions);
-            others.removeAll(waiting);
-            Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>(leadership.elect(type, others));
-            waiting.forEach(id -> outcomes.put(id, ElectionOutcome.NONE_ELIGIBLE));
-            return outcomes;
-        });
-    }
-
-    @Override
-    public CompletionStage<Recovering> recovering(int nodeId, long brokerEpoch) {
-        return answer(() -> history.recovering(nodeId, brokerEpoch));
-    }
-
-    @Override
-    public CompletionStage<Void> reportDirectories(int nodeId, long brokerEpoch, Set<PartitionId> partitions) {
-        return this.<@Nullable Void>answer(() -> {
-            history.reportDirectories(nodeId, brokerEpoch, partitions);
-            return null;
-        });
-    }
-
-    @Override
-    public CompletionStage<Void> report(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
-        return this.<@Nullable Void>answer(() -> {
-            history.report(nodeId, brokerEpoch, reports);
-            return null;
-        });
-    }
-
-    @Override
-    public CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> wanted) {
-        return answer(() -> leadership.reassign(wanted));
+    private <R> void merge(Map<PartitionId, R> reports, PartitionId id, R report, Predicate<R> replaces) {
+        if (shared.rows.partition(id) != null) {
+            reports.merge(id, report, (before, now) -> replaces.test(before) ? now : before);
+        }
     }
 
     @Override
     public void onChangeHint(Runnable hint) {
-        hints.add(hint);
+        shared.hints.add(hint);
     }
 
-    /** Whether {@code brokerEpoch} is that of the node's latest registration, and that is still in force. */
+    /** Whether {@code brokerEpoch} is the node's latest registration, and the node is neither fenced nor stopped. */
     public boolean isCurrent(int nodeId, long brokerEpoch) {
-        synchronized (cluster) {
-            NodeInfo node = cluster.node(nodeId);
-            return node != null && node.brokerEpoch() == brokerEpoch && node.isServing();
+        synchronized (shared) {
+            return reader().nodes().isServing(nodeId, brokerEpoch);
         }
     }
 
-    /** Whether the node's lease runs. */
+    /** Whether the node's lease is valid. */
     public boolean isAlive(int nodeId) {
-        synchronized (cluster) {
-            return cluster.isAlive(nodeId);
+        synchronized (shared) {
+            return reader().nodes().hasValidLease(nodeId);
         }
     }
 
-    /** The name of a topic, or null if it does not exist (any more). */
+    /** Null if the topic does not exist. */
     public @Nullable String topicName(UUID topicId) {
-        synchronized (cluster) {
-            TopicInfo topic = cluster.topic(topicId);
+        synchronized (shared) {
+            TopicInfo topic = shared.rows.topics.get(topicId);
             return topic == null ? null : topic.name();
         }
     }
 
-    /** What was last reported of what a partition holds, or null. */
+    /** The partition's last retention report, or null. */
     public @Nullable RetentionReport retention(UUID topicId, int partition) {
-        synchronized (cluster) {
-            return retention.get(new PartitionId(topicId, partition));
+        synchronized (shared) {
+            return shared.retention.get(new PartitionId(topicId, partition));
         }
     }
 
-    /** What was last reported of a partition, or null. */
+    /** The partition's last progress report, or null. */
     public @Nullable PartitionProgress progress(UUID topicId, int partition) {
-        synchronized (cluster) {
-            return progress.get(new PartitionId(topicId, partition));
+        synchronized (shared) {
+            return shared.progress.get(new PartitionId(topicId, partition));
         }
     }
 
-    /** One transaction for a node whose store may have been put back since it asked last. */
-    private <T extends @Nullable Object> CompletionStage<T> answer(Supplier<T> transaction) {
-        return answerAnybody(() -> {
+    private InMemoryReader reader() {
+        return new InMemoryReader(shared.rows, shared.clock.monotonicNanos());
+    }
+
+    private <T> T commit(Function<MetadataTransaction, T> rule) {
+        InMemoryReader reader = reader();
+        InMemoryRows rows = reader.rows();
+        MetadataTransaction tx = new MetadataTransaction(reader);
+        T result = rule.apply(tx);
+        tx.writeTo(new InMemoryWriter(rows, reader.nowNanos(), shared::newId));
+        ChangeSummary summary = tx.summary();
+        if (!summary.isEmpty()) {
+            long version = tx.version();
+            rows.cluster = new MetadataReader.Cluster(rows.cluster.clusterId(), version, tx.lastBrokerEpoch());
+            rows.changes.put(version, summary);
+            rows.changes.headMap(version - VERSIONS_RETAINED, true).clear();
+        }
+        if (!summary.deletedTopics().isEmpty()) {
+            shared.progress.keySet().removeIf(id -> summary.deletedTopics().contains(id.topicId()));
+            shared.retention.keySet().removeIf(id -> summary.deletedTopics().contains(id.topicId()));
+        }
+        return result;
+    }
+
+    private HistoryMark currentMark() {
+        InMemoryRows rows = shared.rows;
+        long version = rows.cluster.version();
+        rows.changeIds.headMap(version - HistoryStanding.MARGIN).clear();
+        return new HistoryMark(
+                rows.cluster.clusterId(),
+                rows.history,
+                version,
+                rows.changeIds.computeIfAbsent(version, any -> shared.newId()));
+    }
+
+    /** Like {@link #locked}, after checking that the store was not restored since this node's last call. */
+    private <T> CompletionStage<T> checked(Supplier<T> work) {
+        return locked(() -> {
             HistoryMark seen = witness.latest();
-            if (seen != null && history.beginAnewUnlessContinues(seen, witness)) {
-                cluster.commit();
+            if (seen != null) {
+                InMemoryRows rows = shared.rows;
+                HistoryStanding standing = new HistoryStanding(
+                        currentMark(),
+                        rows.changeIds.get(seen.version()),
+                        seen.history().equals(rows.history) || rows.formerHistories.contains(seen.history()));
+                commit(tx -> RestoreRules.reconcile(tx, seen, standing, witness));
             }
-            T result = transaction.get();
-            witness.saw(history.markAfterCommit());
+            T result = work.get();
+            witness.saw(currentMark());
             return result;
         });
     }
 
-    /** One transaction: alone with the state, and the others hear of it only after it is over. */
-    private <T extends @Nullable Object> CompletionStage<T> answerAnybody(Supplier<T> transaction) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        Runnable tell;
+    /** Runs {@code work} under the monitor, and the hints outside it. */
+    private <T extends @Nullable Object> CompletionStage<T> locked(Supplier<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         boolean changed;
-        synchronized (cluster) {
-            long before = cluster.version();
-            tell = run(transaction, answer);
-            cluster.commit();
-            changed = cluster.version() != before;
+        synchronized (shared) {
+            long before = shared.rows.cluster.version();
+            try {
+                result.complete(work.get());
+            } catch (RuntimeException e) {
+                result.completeExceptionally(e);
+            }
+            changed = shared.rows.cluster.version() != before;
         }
         if (changed) {
-            hints.forEach(Runnable::run);
+            shared.hints.forEach(Runnable::run);
         }
-        tell.run();
-        return answer;
-    }
-
-    private static <T extends @Nullable Object> Runnable run(Supplier<T> transaction, CompletableFuture<T> answer) {
-        try {
-            T result = transaction.get();
-            return () -> answer.complete(result);
-        } catch (RuntimeException e) {
-            return () -> answer.completeExceptionally(e);
-        }
+        return result;
     }
 }

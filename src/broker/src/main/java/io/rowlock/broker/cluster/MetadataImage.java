@@ -130,11 +130,8 @@ public final class MetadataImage {
                         .anyMatch(each -> each.inSyncReplicas().isEmpty()));
     }
 
-    /** Of a partition; -1 if there is none. */
-    int leaderEpoch(PartitionId id) {
+    public @Nullable PartitionInfo partition(PartitionId id) {
         TopicInfo topic = topicsById.get(id.topicId());
-        return topic == null || id.index() >= topic.partitions().size()
-                ? -1
-                : topic.partitions().get(id.index()).leaderEpoch();
+        return topic == null ? null : topic.partition(id.index());
     }
 }

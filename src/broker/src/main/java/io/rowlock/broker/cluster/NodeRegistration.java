@@ -127,7 +127,7 @@ public record NodeRegistration(
     }
 
     /** Whether the directory may lack some of what it acknowledged in that topic. */
-    boolean mayLackOf(UUID topic) {
+    public boolean mayLackOf(UUID topic) {
         return mayLackAcknowledged || topicsThatMayLack.contains(topic);
     }
 }

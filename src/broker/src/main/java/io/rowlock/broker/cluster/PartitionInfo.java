@@ -144,7 +144,7 @@ public record PartitionInfo(
     }
 
     /** A greater leader epoch: those between may have been given out in a part of the metadata that was lost. */
-    PartitionInfo withEpochsSkipped(int epochs) {
+    public PartitionInfo withEpochsSkipped(int epochs) {
         return new PartitionInfo(
                 index,
                 leader,
@@ -163,7 +163,7 @@ public record PartitionInfo(
      *
      * @param nextPartitionEpoch of the change that this is a part of
      */
-    PartitionInfo withOffline(List<Integer> offline, int nextPartitionEpoch) {
+    public PartitionInfo withOffline(List<Integer> offline, int nextPartitionEpoch) {
         return new PartitionInfo(
                 index,
                 leader,
@@ -178,7 +178,7 @@ public record PartitionInfo(
     }
 
     /** The same change with other replicas on standby. */
-    PartitionInfo withStandby(Standby other) {
+    public PartitionInfo withStandby(Standby other) {
         return new PartitionInfo(
                 index,
                 leader,

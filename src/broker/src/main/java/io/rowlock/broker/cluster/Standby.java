@@ -17,7 +17,7 @@ import java.util.List;
 public record Standby(int minInSync, List<Integer> replicas) {
 
     /** Of a partition whose leader has promised nothing. */
-    static final Standby NONE = new Standby(1, List.of());
+    public static final Standby NONE = new Standby(1, List.of());
 
     public Standby {
         replicas = List.copyOf(replicas);
@@ -40,7 +40,7 @@ public record Standby(int minInSync, List<Integer> replicas) {
                         .toList());
     }
 
-    Standby without(List<Integer> nodes) {
+    public Standby without(List<Integer> nodes) {
         return nodes.stream().noneMatch(replicas::contains)
                 ? this
                 : new Standby(
@@ -48,7 +48,7 @@ public record Standby(int minInSync, List<Integer> replicas) {
                         replicas.stream().filter(id -> !nodes.contains(id)).toList());
     }
 
-    Standby promising(int newMinInSync) {
+    public Standby promising(int newMinInSync) {
         return newMinInSync == minInSync ? this : new Standby(newMinInSync, replicas);
     }
 }

@@ -19,6 +19,11 @@ public record TopicInfo(
         configs = Map.copyOf(configs);
     }
 
+    /** Equal for topic names that collide, because metrics do not tell a period from an underscore. */
+    public static String collisionKey(String name) {
+        return name.replace('.', '_');
+    }
+
     /** Null if there is none with that index, of whatever a request asks for. */
     public @Nullable PartitionInfo partition(int index) {
         return index < 0 || index >= partitions.size() ? null : partitions.get(index);

@@ -25,9 +25,12 @@ enum PlantedBug {
     REGISTRATION_RAISES_NO_EPOCH(
             SeededCluster.class,
             564,
-            new Change("cluster.PartitionRules", "return p.withLeader(nodeId, p.inSyncReplicas());", "return p;")),
+            new Change(
+                    "cluster.rules.PartitionRules", "return p.withLeader(nodeId, p.inSyncReplicas());", "return p;")),
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
-            SeededCluster.class, 2, new Change("cluster.InMemoryNodes", "node.mayLackOf(topic)", "false")),
+            SeededCluster.class,
+            2,
+            new Change("cluster.rules.RegistrationRules", "!node.mayLackOf(partition.topicId())", "true")),
     TRUNCATION_TO_THE_HIGH_WATERMARK(
             SeededReplicas.class,
             229,
@@ -58,7 +61,9 @@ enum PlantedBug {
             SeededCluster.class,
             1,
             new Change(
-                    "cluster.PartitionRules", "p.inSyncReplicas().contains(id) && wanted.test(id)", "wanted.test(id)")),
+                    "cluster.rules.PartitionRules",
+                    "p.inSyncReplicas().contains(id) && wanted.test(id)",
+                    "wanted.test(id)")),
     DUPLICATE_IS_ACKNOWLEDGED_AT_ONCE(
             SeededReplicas.class,
             0,

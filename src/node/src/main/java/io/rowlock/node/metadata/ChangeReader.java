@@ -2,10 +2,9 @@ package io.rowlock.node.metadata;
 
 import io.rowlock.broker.cluster.MetadataDelta;
 import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.rules.MetadataReader;
 import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -17,15 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads what changed: one cheap statement when nothing did, and otherwise one consistent snapshot. */
 final class ChangeReader {
 
-    private static final String VERSION = "SELECT cluster_id, metadata_version FROM rowlock.cluster";
-
     private static final String CHANGES = """
             SELECT nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs
             FROM rowlock.change
             WHERE version > ? AND version <= ?
             """;
-
-    private record Version(String clusterId, long number) {}
 
     private static final class Changes {
         private final Set<Integer> nodes = new HashSet<>();
@@ -46,14 +41,15 @@ final class ChangeReader {
 
     /** @param connection in auto-commit mode */
     static MetadataDelta since(Connection connection, long since) throws SQLException {
-        Version version = version(connection);
-        if (version.number() == since && since > 0) {
-            return new MetadataDelta(since, false, version.clusterId(), List.of(), List.of(), Set.of());
+        Sql sql = new Sql(connection);
+        MetadataReader.Cluster cluster = ClusterLock.read(sql);
+        if (cluster.version() == since && since > 0) {
+            return new MetadataDelta(since, false, cluster.clusterId(), List.of(), List.of(), Set.of());
         }
         connection.setAutoCommit(false);
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         try {
-            MetadataDelta delta = snapshot(connection, since);
+            MetadataDelta delta = snapshot(sql, since);
             connection.commit();
             return delta;
         } finally {
@@ -61,75 +57,61 @@ final class ChangeReader {
         }
     }
 
-    private static MetadataDelta snapshot(Connection connection, long since) throws SQLException {
-        Version version = version(connection);
-        Changes changes = changes(connection, since, version.number());
+    private static MetadataDelta snapshot(Sql sql, long since) {
+        MetadataReader.Cluster cluster = ClusterLock.read(sql);
+        Changes changes = changes(sql, since, cluster.version());
         if (changes == null || changes.everything) {
             return new MetadataDelta(
-                    version.number(),
+                    cluster.version(),
                     true,
-                    version.clusterId(),
-                    ImageRows.nodes(connection),
-                    ImageRows.topics(connection),
+                    cluster.clusterId(),
+                    ImageRows.nodes(sql, null),
+                    ImageRows.topics(sql, null),
                     changes == null ? Set.of() : changes.deleted,
-                    ConfigRows.brokerOverrides(connection));
+                    ConfigRows.brokerConfigs(sql));
         }
         return new MetadataDelta(
-                version.number(),
+                cluster.version(),
                 false,
-                version.clusterId(),
-                ImageRows.nodes(connection, changes.nodes),
-                ImageRows.topics(connection, changes.topics),
+                cluster.clusterId(),
+                ImageRows.nodes(sql, changes.nodes),
+                ImageRows.topics(sql, changes.topics),
                 changes.deleted,
-                partitions(connection, since, changes),
-                changes.brokerConfigs ? ConfigRows.brokerOverrides(connection) : null);
+                partitions(sql, since, changes),
+                changes.brokerConfigs ? ConfigRows.brokerConfigs(sql) : null);
     }
 
     /** Of topics that are not read as a whole: of new ones, too, all partitions are newer. */
-    private static Map<UUID, List<PartitionInfo>> partitions(Connection connection, long since, Changes changes)
-            throws SQLException {
+    private static Map<UUID, List<PartitionInfo>> partitions(Sql sql, long since, Changes changes) {
         changes.partitionTopics.removeAll(changes.topics);
         changes.partitionTopics.removeAll(changes.deleted);
         Map<UUID, List<PartitionInfo>> partitions =
-                ImageRows.partitionsSince(connection, since, changes.manyPartitions ? null : changes.partitionTopics);
+                ImageRows.partitionsSince(sql, since, changes.manyPartitions ? null : changes.partitionTopics);
         partitions.keySet().removeAll(changes.topics);
         return partitions;
     }
 
-    private static Version version(Connection connection) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(VERSION);
-                ResultSet row = select.executeQuery()) {
-            if (!row.next()) {
-                throw new SQLException("rowlock.cluster has lost its row");
-            }
-            return new Version(row.getString(1), row.getLong(2));
-        }
-    }
-
     /** Null where they are not all known, so that everything must be read. */
-    private static @Nullable Changes changes(Connection connection, long since, long version) throws SQLException {
+    private static @Nullable Changes changes(Sql sql, long since, long version) {
         if (since <= 0 || since > version || version - since > ClusterLock.VERSIONS_KEPT) {
             return null;
         }
         Changes changes = new Changes();
-        long known = 0;
-        try (PreparedStatement select = connection.prepareStatement(CHANGES)) {
-            select.setLong(1, since);
-            select.setLong(2, version);
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    addAll(changes.nodes, rows.getArray(1), Integer.class);
-                    addAll(changes.topics, rows.getArray(2), UUID.class);
-                    addAll(changes.deleted, rows.getArray(3), UUID.class);
-                    addAll(changes.partitionTopics, rows.getArray(4), UUID.class);
-                    changes.manyPartitions |= rows.getBoolean(5);
-                    changes.everything |= rows.getBoolean(6);
-                    changes.brokerConfigs |= rows.getBoolean(7);
-                    known++;
-                }
-            }
-        }
-        return known == version - since ? changes : null;
+        List<Boolean> known = sql.list(
+                CHANGES,
+                row -> {
+                    addAll(changes.nodes, row.getArray(1), Integer.class);
+                    addAll(changes.topics, row.getArray(2), UUID.class);
+                    addAll(changes.deleted, row.getArray(3), UUID.class);
+                    addAll(changes.partitionTopics, row.getArray(4), UUID.class);
+                    changes.manyPartitions |= row.getBoolean(5);
+                    changes.everything |= row.getBoolean(6);
+                    changes.brokerConfigs |= row.getBoolean(7);
+                    return true;
+                },
+                since,
+                version);
+        return known.size() == version - since ? changes : null;
     }
 
     private static <T> void addAll(Set<T> target, Array array, Class<T> type) throws SQLException {

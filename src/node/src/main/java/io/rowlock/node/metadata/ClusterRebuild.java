@@ -4,9 +4,9 @@ import io.rowlock.broker.cluster.HistoryMark;
 import io.rowlock.broker.cluster.HistoryStanding;
 import io.rowlock.broker.cluster.HistoryWitness;
 import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.WritePriority;
+import io.rowlock.broker.cluster.rules.RestoreRules;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
- * Writes a cluster into a database without topics. That database is treated as a backup of version 0, so {@link NewHistory} adds
+ * Writes a cluster into a database without topics. That database is treated as a backup of version 0, so {@link RestoreRules} adds
  * the topics, raises all epochs, and makes each partition wait for the reports of its replicas.
  *
  * @param image topics and settings, with the leader epochs as of its version
@@ -43,22 +43,22 @@ public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<I
 
     /** Runs {@code work} in one transaction that holds the cluster's lock. */
     public static <T> T underLock(DataSource dataSource, Transaction.Work<T> work) throws SQLException {
-        return MetadataTransaction.run(dataSource, (connection, cluster) -> work.on(connection));
+        return Transaction.run(dataSource, connection -> {
+            ClusterLock.take(new Sql(connection), WritePriority.ELECTION);
+            return work.on(connection);
+        });
     }
 
     /** Whether a rebuild or a restore has ended the history of one of these marks. */
     public static boolean hasEnded(Connection connection, List<HistoryMark> marks) throws SQLException {
-        try (PreparedStatement select =
-                connection.prepareStatement("SELECT 1 FROM rowlock.former_history WHERE history_id = ANY (?)")) {
-            select.setArray(
-                    1,
-                    ClusterLock.array(
-                            connection,
-                            "uuid",
-                            marks.stream().map(HistoryMark::history).toList()));
-            try (ResultSet row = select.executeQuery()) {
-                return row.next();
-            }
+        try {
+            return new Sql(connection)
+                    .single(
+                            "SELECT EXISTS (SELECT 1 FROM rowlock.former_history WHERE history_id = ANY (?))",
+                            row -> row.getBoolean(1),
+                            Sql.column("uuid", marks, HistoryMark::history));
+        } catch (Sql.Failure e) {
+            throw e.checked();
         }
     }
 
@@ -67,33 +67,24 @@ public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<I
      *
      * @param lostNodes the partitions do not wait for these nodes
      */
-    public void write(Connection connection, Set<Integer> lostNodes) throws SQLException {
+    public void write(Connection connection, Set<Integer> lostNodes) {
+        Sql sql = new Sql(connection);
         HistoryMark seen = latest();
         String clusterId = image.clusterId();
         // Nodes may have registered in the cluster that this one replaces.
-        execute(connection, "DELETE FROM rowlock.node");
-        execute(connection, "DELETE FROM rowlock.change");
-        execute(connection, "UPDATE rowlock.cluster SET cluster_id = ?", clusterId);
-        execute(
-                connection,
+        sql.update("DELETE FROM rowlock.node");
+        sql.update("DELETE FROM rowlock.change");
+        sql.update("UPDATE rowlock.cluster SET cluster_id = ?, metadata_version = 0, last_broker_epoch = 0", clusterId);
+        sql.update(
                 "UPDATE rowlock.producer_id SET next_id = greatest(next_id, ?)",
                 Math.multiplyExact(seen.version(), PRODUCER_IDS_PER_VERSION));
         HistoryStanding empty = new HistoryStanding(new HistoryMark(clusterId, seen.history(), 0, NO_ID), null, false);
-        new NewHistory(connection).begin(new ClusterLock(clusterId, 0, 0), seen, empty, this);
+        ClusterLock.transact(sql, WritePriority.ELECTION, tx -> RestoreRules.startHistory(tx, seen, empty, this));
         for (HistoryMark mark : marks) {
-            execute(connection, END_HISTORY, mark.history(), mark.version());
+            sql.update(END_HISTORY, mark.history(), mark.version());
         }
         for (int node : lostNodes) {
-            execute(connection, "SELECT rowlock.go_on_without(?)", node);
-        }
-    }
-
-    private static void execute(Connection connection, String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            statement.execute();
+            sql.update("SELECT rowlock.go_on_without(?)", node);
         }
     }
 

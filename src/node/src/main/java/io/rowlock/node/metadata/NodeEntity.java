@@ -1,7 +1,7 @@
 package io.rowlock.node.metadata;
 
 import io.quarkus.hibernate.orm.panache.PanacheEntityBase;
-import io.rowlock.broker.cluster.Endpoint;
+import io.rowlock.broker.cluster.NodeInfo;
 import io.rowlock.broker.cluster.NodeState;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.Column;
@@ -49,10 +49,18 @@ public class NodeEntity extends PanacheEntityBase {
     @MapKeyColumn(name = "listener")
     public Map<String, Address> endpoints = new HashMap<>();
 
-    /** Makes {@link #endpoints} say the same as {@code advertised}. */
-    void advertise(Map<String, Endpoint> advertised) {
-        endpoints.keySet().retainAll(advertised.keySet());
-        advertised.forEach((listener, endpoint) ->
-                endpoints.put(listener, new Address(endpoint.host(), endpoint.port(), endpoint.protocol())));
+    /** Inserts or replaces the node's row and endpoints. Needs a JTA transaction. */
+    static void save(NodeInfo info) {
+        NodeEntity node = NodeEntity.<NodeEntity>findByIdOptional(info.id()).orElseGet(NodeEntity::new);
+        node.nodeId = info.id();
+        node.brokerEpoch = info.brokerEpoch();
+        node.directoryId = info.directoryId();
+        node.rack = info.rack();
+        node.state = info.state();
+        node.endpoints.keySet().retainAll(info.endpoints().keySet());
+        info.endpoints()
+                .forEach((listener, endpoint) -> node.endpoints.put(
+                        listener, new Address(endpoint.host(), endpoint.port(), endpoint.protocol())));
+        node.persistAndFlush();
     }
 }

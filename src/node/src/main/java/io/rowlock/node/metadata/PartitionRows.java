@@ -1,92 +1,167 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.NewPartitions;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.Standby;
+import io.rowlock.broker.cluster.rules.StoredPartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** New partitions: one statement for a batch of topics. */
+/**
+ * Maps partitions to and from {@code rowlock.topic_partition}. Lists of node ids travel as array literals. Few of them differ, so
+ * each is parsed or formatted once. Not thread-safe.
+ */
 final class PartitionRows {
 
-    /** Nodes that are known not to take part are not in sync, unless all are, since a new partition is empty. */
-    private static final String INSERT = """
-            INSERT INTO rowlock.topic_partition (
-                topic_id, partition_index, leader, replicas, in_sync_replicas, version)
-            SELECT
-                listed.topic_id,
-                listed.partition_index,
-                present.ids[1],
-                given.ids,
-                CASE WHEN present.ids = '{}' THEN given.ids ELSE present.ids END,
-                ?
-            FROM unnest(?::uuid[], ?::integer[], ?::text[]) AS listed (topic_id, partition_index, replicas)
-            CROSS JOIN LATERAL (SELECT listed.replicas::integer[] AS ids) AS given
-            CROSS JOIN LATERAL (
-                SELECT ARRAY(
-                    SELECT id
-                    FROM unnest(given.ids) WITH ORDINALITY AS replica (id, preference)
-                    WHERE NOT EXISTS (
-                        SELECT 1 FROM rowlock.node WHERE node_id = id AND state <> 'ACTIVE'
-                    )
-                    ORDER BY preference
-                ) AS ids
-            ) AS present
+    private static final String SELECT = """
+            SELECT topic_id, partition_index, coalesce(leader, -1), leader_epoch, partition_epoch, replicas::text,
+                in_sync_replicas::text, offline_replicas::text, adding_replicas::text, removing_replicas::text,
+                min_in_sync, standby_replicas::text, coalesce(last_in_sync, -1)
+            FROM rowlock.topic_partition
             """;
 
-    private static final String COUNT = """
-            SELECT topic_id, count(*) FROM rowlock.topic_partition WHERE topic_id = ANY (?) GROUP BY topic_id
+    private static final String COLUMNS = """
+            leader, leader_epoch, partition_epoch, replicas, in_sync_replicas, offline_replicas,
+            adding_replicas, removing_replicas, min_in_sync, standby_replicas, last_in_sync, version
             """;
 
-    private record Row(UUID topicId, int index, List<Integer> replicas) {}
+    private static final String VALUES = """
+            nullif(n.leader, -1), n.leader_epoch, n.partition_epoch, n.replicas::integer[], n.isr::integer[],
+            n.offline::integer[], nullif(n.adding, '{}')::integer[], nullif(n.removing, '{}')::integer[], n.min_in_sync,
+            nullif(n.standby, '{}')::integer[], nullif(n.last_in_sync, -1), ?
+            """;
 
-    private PartitionRows() {}
+    private static final String GIVEN = """
+            FROM unnest(
+                ?::uuid[], ?::integer[], ?::integer[], ?::integer[], ?::integer[], ?::text[], ?::text[], ?::text[],
+                ?::text[], ?::text[], ?::integer[], ?::text[], ?::integer[]
+            ) AS n (
+                topic_id, partition_index, leader, leader_epoch, partition_epoch, replicas, isr, offline,
+                adding, removing, min_in_sync, standby, last_in_sync)
+            """;
 
-    /** Adds partitions. The first active replica leads each one, and all active replicas are in the ISR. */
-    static void insert(Connection connection, ClusterLock cluster, List<NewPartitions> additions) throws SQLException {
-        List<Row> rows = new ArrayList<>();
-        for (NewPartitions added : additions) {
-            int index = added.countBefore();
-            for (List<Integer> replicas : added.replicas()) {
-                rows.add(new Row(added.topicId(), index++, replicas));
-            }
+    private static final String INSERT = "INSERT INTO rowlock.topic_partition (topic_id, partition_index, " + COLUMNS
+            + ") SELECT n.topic_id, n.partition_index, " + VALUES + GIVEN;
+
+    private static final String UPDATE = "UPDATE rowlock.topic_partition AS p SET (" + COLUMNS + ") = (" + VALUES + ") "
+            + GIVEN + "WHERE p.topic_id = n.topic_id AND p.partition_index = n.partition_index";
+
+    /** A join that selects the partitions in {@link #topicIds} and {@link #indexes}. */
+    static final String LISTED =
+            " JOIN unnest(?::uuid[], ?::integer[]) AS listed (topic_id, partition_index) USING (topic_id, partition_index)";
+
+    private final Sql sql;
+    private final Map<String, List<Integer>> parsed = new HashMap<>();
+    private final Map<List<Integer>, String> formatted = new HashMap<>();
+
+    PartitionRows(Sql sql) {
+        this.sql = sql;
+    }
+
+    static Sql.Column topicIds(Collection<PartitionId> ids) {
+        return Sql.column("uuid", ids, PartitionId::topicId);
+    }
+
+    static int[] indexes(Collection<PartitionId> ids) {
+        return ids.stream().mapToInt(PartitionId::index).toArray();
+    }
+
+    /** Of a row that begins with the topic id and the partition index. */
+    static PartitionId id(ResultSet row) throws SQLException {
+        return new PartitionId(row.getObject(1, UUID.class), row.getInt(2));
+    }
+
+    /** @param filter the rest of the statement after its FROM clause; the result has the order of its rows */
+    Map<PartitionId, StoredPartition> select(String filter, Object... parameters) {
+        Map<PartitionId, StoredPartition> partitions = new LinkedHashMap<>();
+        sql.forEach(
+                SELECT + filter,
+                row -> partitions.put(id(row), new StoredPartition(info(row), row.getInt(13))),
+                parameters);
+        return partitions;
+    }
+
+    private PartitionInfo info(ResultSet row) throws SQLException {
+        return new PartitionInfo(
+                row.getInt(2),
+                row.getInt(3),
+                row.getInt(4),
+                row.getInt(5),
+                parse(row.getString(6)),
+                parse(row.getString(7)),
+                parse(row.getString(8)),
+                parse(row.getString(9)),
+                parse(row.getString(10)),
+                new Standby(row.getInt(11), parse(row.getString(12))));
+    }
+
+    private List<Integer> parse(@Nullable String literal) {
+        if (literal == null || literal.equals("{}")) {
+            return List.of();
         }
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            insert.setLong(1, cluster.nextVersion());
-            insert.setArray(2, ClusterLock.array(connection, "uuid", rows, Row::topicId));
-            insert.setArray(3, ClusterLock.array(connection, "int4", rows, Row::index));
-            insert.setArray(4, ClusterLock.array(connection, "text", rows, row -> literal(row.replicas())));
-            insert.executeUpdate();
+        return parsed.computeIfAbsent(
+                literal,
+                text -> List.of(
+                        Arrays.stream(text.substring(1, text.length() - 1).split(","))
+                                .map(Integer::valueOf)
+                                .toArray(Integer[]::new)));
+    }
+
+    void insert(Map<PartitionId, PartitionInfo> partitions, long version) {
+        Map<PartitionId, StoredPartition> rows = new LinkedHashMap<>();
+        partitions.forEach((id, p) -> rows.put(id, new StoredPartition(p, PartitionInfo.NO_LEADER)));
+        write(INSERT, rows, version);
+    }
+
+    void update(Map<PartitionId, StoredPartition> partitions, long version) {
+        write(UPDATE, partitions, version);
+    }
+
+    private void write(String statement, Map<PartitionId, StoredPartition> partitions, long version) {
+        List<PartitionInfo> infos =
+                partitions.values().stream().map(StoredPartition::info).toList();
+        int written = sql.update(
+                statement,
+                version,
+                topicIds(partitions.keySet()),
+                indexes(partitions.keySet()),
+                numbers(infos, PartitionInfo::leader),
+                numbers(infos, PartitionInfo::leaderEpoch),
+                numbers(infos, PartitionInfo::partitionEpoch),
+                literals(infos, PartitionInfo::replicas),
+                literals(infos, PartitionInfo::inSyncReplicas),
+                literals(infos, PartitionInfo::offlineReplicas),
+                literals(infos, PartitionInfo::addingReplicas),
+                literals(infos, PartitionInfo::removingReplicas),
+                numbers(infos, p -> p.standby().minInSync()),
+                literals(infos, p -> p.standby().replicas()),
+                numbers(partitions.values(), StoredPartition::lastInSync));
+        if (written != infos.size()) {
+            throw new IllegalStateException(
+                    "Wrote " + written + " of " + infos.size() + " partitions under the cluster lock");
         }
     }
 
-    /** An array of node ids within an array, which SQL knows only with equal lengths. */
-    static String literal(List<Integer> ids) {
-        return ids.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
+    private static <T> int[] numbers(Collection<T> rows, ToIntFunction<T> field) {
+        return rows.stream().mapToInt(field).toArray();
     }
 
-    /** Returns the partition count of each topic that exists. */
-    static Map<UUID, Integer> counts(Connection connection, List<UUID> topicIds) throws SQLException {
-        return countByTopic(connection, COUNT, topicIds);
-    }
-
-    /** Runs a query that takes an array of topic ids and returns a topic id and a count in each row. */
-    static Map<UUID, Integer> countByTopic(Connection connection, String sql, List<UUID> topicIds) throws SQLException {
-        Map<UUID, Integer> counts = new HashMap<>();
-        try (PreparedStatement count = connection.prepareStatement(sql)) {
-            count.setArray(1, ClusterLock.array(connection, "uuid", topicIds));
-            try (ResultSet rows = count.executeQuery()) {
-                while (rows.next()) {
-                    counts.put(rows.getObject(1, UUID.class), rows.getInt(2));
-                }
-            }
-        }
-        return counts;
+    private String[] literals(List<PartitionInfo> partitions, Function<PartitionInfo, List<Integer>> field) {
+        return partitions.stream()
+                .map(p -> formatted.computeIfAbsent(
+                        field.apply(p),
+                        ids -> ids.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"))))
+                .toArray(String[]::new);
     }
 }

@@ -64,10 +64,9 @@ final class ProgressRows {
         try (PreparedStatement report = connection.prepareStatement(REPORT)) {
             report.setArray(
                     1,
-                    ClusterLock.array(
-                            connection,
+                    connection.createArrayOf(
                             "uuid",
-                            reports.stream().map(PartitionProgress::topicId).toList()));
+                            reports.stream().map(PartitionProgress::topicId).toArray()));
             report.setObject(
                     2, reports.stream().mapToInt(PartitionProgress::partition).toArray());
             report.setObject(

@@ -5,10 +5,9 @@ import io.rowlock.broker.cluster.HistoryStanding;
 import io.rowlock.broker.cluster.HistoryWitness;
 import io.rowlock.broker.cluster.MetadataDelta;
 import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.node.metadata.NewHistory.Begun;
+import io.rowlock.broker.cluster.WritePriority;
+import io.rowlock.broker.cluster.rules.RestoreRules;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +79,7 @@ final class StoreHistory {
         try (Connection connection = dataSource.getConnection()) {
             MetadataDelta delta = ChangeReader.since(connection, version);
             if (witness != HistoryWitness.NONE) {
-                note(standing(connection, witness.latest()).current());
+                note(standing(new Sql(connection), witness.latest()).current());
             }
             return delta;
         }
@@ -91,30 +90,21 @@ final class StoreHistory {
         HistoryMark seen = witness.latest();
         HistoryStanding standing;
         try (Connection connection = dataSource.getConnection()) {
-            standing = standing(connection, seen);
+            standing = standing(new Sql(connection), seen);
         }
         requireSameCluster(seen, standing.current());
         if (seen != null && !standing.isSameHistory(seen)) {
-            standing = MetadataTransaction.run(dataSource, (connection, cluster) -> {
-                HistoryStanding locked = standing(connection, seen);
-                if (!locked.continues(seen)) {
-                    tell(seen, locked.current(), new NewHistory(connection).begin(cluster, seen, locked, witness));
-                } else if (!locked.isSameHistory(seen)) {
-                    // Before this node says what it has, upon which partitions may get leaders.
-                    new DirectorySearch(connection).searchIfKnowsMore(seen, witness);
-                }
-                return standing(connection, seen);
-            });
+            standing = Transaction.run(dataSource, connection -> reconcile(new Sql(connection), seen));
         }
         note(standing.current());
         return standing.current();
     }
 
     /** Throws {@link MetadataUnavailableException} if the database was replaced by that of another cluster. */
-    void requireSameCluster(Connection connection) throws SQLException {
+    void requireSameCluster(Connection connection) {
         HistoryMark seen = witness.latest();
         if (seen != null) {
-            requireSameCluster(seen, standing(connection, seen).current());
+            requireSameCluster(seen, standing(new Sql(connection), seen).current());
         }
     }
 
@@ -127,19 +117,34 @@ final class StoreHistory {
         }
     }
 
-    private static void tell(HistoryMark seen, HistoryMark current, Begun begun) {
+    private HistoryStanding reconcile(Sql sql, HistoryMark seen) {
+        ClusterLock.take(sql, WritePriority.ELECTION);
+        HistoryStanding before = standing(sql, seen);
+        List<String> nameTaken = ClusterLock.transact(
+                sql, WritePriority.ELECTION, tx -> RestoreRules.reconcile(tx, seen, before, witness));
+        if (!before.continues(seen)) {
+            String stateOf = sql.single(
+                    "SELECT coalesce(state_of::text, 'an unknown time') FROM rowlock.former_history WHERE history_id = ?",
+                    row -> row.getString(1),
+                    before.current().history());
+            logRestore(seen, before.current(), stateOf, nameTaken);
+        }
+        return standing(sql, seen);
+    }
+
+    private static void logRestore(HistoryMark seen, HistoryMark current, String stateOf, List<String> nameTaken) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "PostgreSQL is older than before: it came back with version " + current.version()
-                        + " of the metadata, of " + begun.stateOf() + ", and this node has seen version "
+                        + " of the metadata, of " + stateOf + ", and this node has seen version "
                         + seen.version()
                         + ". No partition has a leader until all of its replicas have said what they have (see"
                         + " rowlock.v_recovering). Records are not lost. What groups committed since that time may be:"
                         + " their members then consume some records again.");
-        if (!begun.refused().isEmpty()) {
+        if (!nameTaken.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "These topics are not in PostgreSQL any more, and others have their names: " + begun.refused()
+                    "These topics are not in PostgreSQL any more, and others have their names: " + nameTaken
                             + ". Their directories stay on the nodes.");
         }
     }
@@ -150,22 +155,19 @@ final class StoreHistory {
         }
     }
 
-    private static HistoryStanding standing(Connection connection, @Nullable HistoryMark seen) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(STANDING)) {
-            select.setLong(1, seen == null ? 0 : seen.version());
-            select.setObject(2, seen == null ? NO_CHANGE : seen.history());
-            try (ResultSet row = select.executeQuery()) {
-                if (!row.next()) {
-                    throw new SQLException("rowlock.cluster has lost its row");
-                }
-                UUID change = row.getObject(4, UUID.class);
-                HistoryMark current = new HistoryMark(
-                        row.getString(1),
-                        row.getObject(2, UUID.class),
-                        row.getLong(3),
-                        change == null ? NO_CHANGE : change);
-                return new HistoryStanding(current, row.getObject(5, UUID.class), row.getBoolean(6));
-            }
-        }
+    private static HistoryStanding standing(Sql sql, @Nullable HistoryMark seen) {
+        return sql.single(
+                STANDING,
+                row -> {
+                    UUID change = row.getObject(4, UUID.class);
+                    HistoryMark current = new HistoryMark(
+                            row.getString(1),
+                            row.getObject(2, UUID.class),
+                            row.getLong(3),
+                            change == null ? NO_CHANGE : change);
+                    return new HistoryStanding(current, row.getObject(5, UUID.class), row.getBoolean(6));
+                },
+                seen == null ? 0L : seen.version(),
+                seen == null ? NO_CHANGE : seen.history());
     }
 }

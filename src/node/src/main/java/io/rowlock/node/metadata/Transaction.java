@@ -28,6 +28,9 @@ public final class Transaction {
                 T result = work.on(connection);
                 connection.commit();
                 return result;
+            } catch (Sql.Failure e) {
+                rollBack(connection, e.checked());
+                throw e.checked();
             } catch (Throwable e) {
                 rollBack(connection, e);
                 throw e;

@@ -1,6 +1,5 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.TopicInfo;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ record RebuildPlan(
                         || isDeleted(topic, snapshot, current, topics)));
         List<TopicPlan> restored = bySkip.getOrDefault(false, List.of());
         List<List<TopicPlan>> conflicts = Stream.concat(
-                        duplicates(restored, topic -> TopicNames.collisionKey(topic.name())),
+                        duplicates(restored, topic -> TopicInfo.collisionKey(topic.name())),
                         duplicates(restored, TopicPlan::idText))
                 .toList();
         return new RebuildPlan(directories, restored, bySkip.getOrDefault(true, List.of()), conflicts);

@@ -47,12 +47,11 @@ class ChangeAnnouncementsTest {
             @DataSource("lease") AgroalDataSource leaseSource,
             @DataSource("announcements") AgroalDataSource announcementSource,
             Failover failover,
-            PostgresMetadataStore other,
-            MetadataAdministration administration) {
+            PostgresMetadataStore other) {
         this.dataSource = dataSource;
         this.failover = failover;
         this.other = other;
-        this.own = new PostgresMetadataStore(dataSource, leaseSource, administration);
+        this.own = new PostgresMetadataStore(dataSource, leaseSource);
         this.metadata = new ClusterMetadata(own, new SystemClock(), scheduler, Duration.ofDays(365));
         this.announcements = new ChangeAnnouncements(announcementSource, failover, scheduler, metadata);
     }

@@ -68,7 +68,7 @@ class PostgresBehaviourTest {
     @Test
     void ofATransactionThatMeetsAnErrorNothingStays() throws Exception {
         Error error = new OutOfMemoryError("before the second statement");
-        assertThatThrownBy(() -> MetadataTransaction.run(dataSource, (connection, cluster) -> {
+        assertThatThrownBy(() -> Transaction.run(dataSource, connection -> {
                     try (Statement first = connection.createStatement()) {
                         first.execute("UPDATE rowlock.cluster SET metadata_version = 41");
                     }

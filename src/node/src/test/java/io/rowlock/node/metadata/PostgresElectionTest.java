@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.NewTopic;
 import io.rowlock.broker.cluster.NodeRegistration;
 import io.rowlock.broker.cluster.NodeState;
 import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -232,6 +233,30 @@ class PostgresElectionTest {
         assertThat(delta.partitions()).hasSize(2_002);
         MetadataImage followed = before.apply(delta);
         assertThat(followed.topics()).containsExactlyInAnyOrderElementsOf(image().topics());
+    }
+
+    /** Prints the times for docs/benchmarks.md. */
+    @Test
+    @LongTier
+    void aNodeThatLeadsSixtyThousandPartitionsIsFenced() throws Exception {
+        Wait.result(store.createTopics(topics(60, 1_000, List.of(1, 2, 3))));
+        List<Long> millis = new ArrayList<>();
+        for (int run = 0; run < 5; run++) {
+            TestDatabase.run(
+                    dataSource,
+                    "UPDATE rowlock.topic_partition SET leader = 1, in_sync_replicas = replicas",
+                    "VACUUM ANALYZE rowlock.topic_partition");
+            renew(2);
+            renew(3);
+            outlive(2, 3);
+            long start = System.nanoTime();
+            assertThat(depose(2)).containsExactly(1);
+            millis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
+            assertThat(TestDatabase.ask(dataSource, "SELECT count(*) FROM rowlock.topic_partition WHERE leader = 2"))
+                    .isEqualTo("60000");
+            join(1);
+        }
+        System.out.println("Fencing the leader of 60,000 partitions took " + millis + " ms");
     }
 
     @Test

@@ -67,11 +67,10 @@ class PostgresLeadershipRaceTest {
     PostgresLeadershipRaceTest(
             AgroalDataSource dataSource,
             @DataSource("lease") AgroalDataSource leaseSource,
-            PostgresMetadataStore store,
-            MetadataAdministration administration) {
+            PostgresMetadataStore store) {
         this.dataSource = dataSource;
         this.store = store;
-        this.second = new PostgresMetadataStore(dataSource, leaseSource, administration);
+        this.second = new PostgresMetadataStore(dataSource, leaseSource);
     }
 
     @Test

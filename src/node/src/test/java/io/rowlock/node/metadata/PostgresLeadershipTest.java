@@ -40,7 +40,8 @@ class PostgresLeadershipTest extends DirectoryContract {
 
     private Set<PartitionId> forsaken(Map<Integer, Set<Integer>> witnesses) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            return PartitionUpdates.forsaken(connection, new Silence(1, witnesses))
+            return new PostgresReader(new Sql(connection), null)
+                    .partitionsLedBy(1, witnesses.keySet(), Silence.TOGETHER_MIN)
                     .keySet();
         }
     }

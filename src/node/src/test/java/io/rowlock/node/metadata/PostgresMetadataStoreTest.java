@@ -32,11 +32,10 @@ class PostgresMetadataStoreTest extends AddedPartitionsContract {
     PostgresMetadataStoreTest(
             AgroalDataSource dataSource,
             @DataSource("lease") AgroalDataSource leaseSource,
-            PostgresMetadataStore store,
-            MetadataAdministration administration) {
+            PostgresMetadataStore store) {
         this.dataSource = dataSource;
         this.store = store;
-        this.second = new PostgresMetadataStore(dataSource, leaseSource, administration);
+        this.second = new PostgresMetadataStore(dataSource, leaseSource);
     }
 
     @BeforeEach

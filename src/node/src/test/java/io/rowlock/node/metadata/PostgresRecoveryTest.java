@@ -31,16 +31,11 @@ class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
 
     private final AgroalDataSource dataSource;
     private final AgroalDataSource leaseSource;
-    private final MetadataAdministration administration;
 
     @Inject
-    PostgresRecoveryTest(
-            AgroalDataSource dataSource,
-            @DataSource("lease") AgroalDataSource leaseSource,
-            MetadataAdministration administration) {
+    PostgresRecoveryTest(AgroalDataSource dataSource, @DataSource("lease") AgroalDataSource leaseSource) {
         this.dataSource = dataSource;
         this.leaseSource = leaseSource;
-        this.administration = administration;
     }
 
     @BeforeEach
@@ -83,7 +78,7 @@ class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
 
     @Override
     protected PostgresMetadataStore access(HistoryWitness witness) {
-        PostgresMetadataStore store = new PostgresMetadataStore(dataSource, leaseSource, administration);
+        PostgresMetadataStore store = new PostgresMetadataStore(dataSource, leaseSource);
         store.heed(witness);
         return store;
     }

@@ -75,11 +75,10 @@ class PostgresSchedulingTest {
     PostgresSchedulingTest(
             AgroalDataSource dataSource,
             @DataSource("lease") AgroalDataSource leaseSource,
-            PostgresMetadataStore store,
-            MetadataAdministration administration) {
+            PostgresMetadataStore store) {
         this.dataSource = dataSource;
         this.store = store;
-        this.otherNode = new PostgresMetadataStore(dataSource, leaseSource, administration);
+        this.otherNode = new PostgresMetadataStore(dataSource, leaseSource);
     }
 
     @BeforeEach

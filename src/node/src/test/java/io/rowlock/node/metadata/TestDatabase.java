@@ -26,6 +26,7 @@ public final class TestDatabase {
                         + " rowlock.partition_retention, rowlock.refusal, rowlock.silence, rowlock.deposition,"
                         + " rowlock.recovering_partition, rowlock.replica_report, rowlock.searched_node, rowlock.displaced_replica",
                 "UPDATE rowlock.coordinator_slot SET node_id = NULL, broker_epoch = NULL",
+                "UPDATE rowlock.producer_id SET next_id = 0",
                 "UPDATE rowlock.cluster SET metadata_version = 0");
     }
 

@@ -7,6 +7,7 @@ import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Refuse;
 import io.rowlock.broker.cluster.MetadataImage;
 import io.rowlock.broker.cluster.NewTopic;
+import io.rowlock.broker.cluster.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
@@ -140,7 +141,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
 
     /** Of two names in one request that collide, the first is created. */
     private static TopicDecision withoutCollision(String name, Map<String, String> accepted, TopicDecision decision) {
-        String earlier = accepted.putIfAbsent(TopicNames.collisionKey(name), name);
+        String earlier = accepted.putIfAbsent(TopicInfo.collisionKey(name), name);
         return earlier == null ? decision : TopicPlanner.nameTaken(name, earlier);
     }
 

@@ -49,11 +49,6 @@ public final class TopicNames {
         return name.indexOf('.') >= 0 || name.indexOf('_') >= 0;
     }
 
-    /** Equal for names that collide. */
-    public static String collisionKey(String name) {
-        return name.replace('.', '_');
-    }
-
     private static boolean isAllowed(int c) {
         return (c >= 'a' && c <= 'z')
                 || (c >= 'A' && c <= 'Z')

@@ -92,7 +92,7 @@ final class TopicPlanner {
             return isRepeat.test(name, existing.id()) ? null : nameTaken(name, name);
         }
         if (TopicNames.mayCollide(name)) {
-            String colliding = namesByCollisionKey().get(TopicNames.collisionKey(name));
+            String colliding = namesByCollisionKey().get(TopicInfo.collisionKey(name));
             if (colliding != null) {
                 return nameTaken(name, colliding);
             }
@@ -132,7 +132,7 @@ final class TopicPlanner {
             Map<String, String> names = new HashMap<>();
             for (TopicInfo topic : image.topics()) {
                 if (TopicNames.mayCollide(topic.name())) {
-                    names.put(TopicNames.collisionKey(topic.name()), topic.name());
+                    names.put(TopicInfo.collisionKey(topic.name()), topic.name());
                 }
             }
             namesByCollisionKey = names;

@@ -1,5 +1,8 @@
-package io.rowlock.broker.cluster;
+package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.DisplacedReplica;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.Standby;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,35 +1,51 @@
-package io.rowlock.broker.cluster;
+package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.LeadershipDecisions.Nodes;
+import io.rowlock.broker.cluster.LeadershipStore;
+import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.Reassignment;
+import io.rowlock.broker.cluster.ReassignmentOutcome;
+import io.rowlock.broker.cluster.ReassignmentResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a partition moves between nodes: the same for every {@link LeadershipStore}, which asks while nobody else changes metadata.
- * Immutable.
+ * Starts, replaces, cancels and completes partition reassignments.
  *
- * <p>While it moves a partition has the replicas of before and the wanted ones, all with equal rights. Once all wanted ones are in
- * sync the others go, in the same step: so at every moment there is a whole set of replicas, whichever node dies, and the
- * reassignment can be ended, replaced or cancelled.
+ * <p>During a reassignment a partition has both its original and its target replicas. Once all target replicas are in the ISR, the
+ * others are removed in the same step. So a complete set of replicas exists at every moment, whichever node fails.
  */
-public final class ReassignmentDecisions {
+final class ReassignmentRules {
 
-    /** @param next what becomes of the partition; null where nothing does */
-    public record Decision(
+    /** @param next null if the partition does not change */
+    private record Decision(
             ReassignmentOutcome outcome, @Nullable PartitionInfo next) {}
 
     private final Nodes nodes;
 
-    public ReassignmentDecisions(Nodes nodes) {
+    private ReassignmentRules(Nodes nodes) {
         this.nodes = nodes;
     }
 
-    /** @param p the partition as it is; null if it does not exist */
-    public Decision decide(Reassignment asked, @Nullable PartitionInfo p) {
-        if (p == null) {
-            return new Decision(ReassignmentOutcome.UNKNOWN_PARTITION, null);
-        }
+    /** See {@link LeadershipStore#reassign}. */
+    static ReassignmentResult reassign(MetadataTransaction tx, Map<PartitionId, Reassignment> wanted) {
+        ReassignmentRules rules = new ReassignmentRules(tx.read().nodes());
+        Map<PartitionId, ReassignmentOutcome> outcomes = new HashMap<>();
+        wanted.keySet().forEach(id -> outcomes.put(id, ReassignmentOutcome.UNKNOWN_PARTITION));
+        tx.update(tx.read().partitions(wanted.keySet()), (id, row) -> {
+            Decision decision = rules.decide(Objects.requireNonNull(wanted.get(id)), row.info());
+            outcomes.put(id, decision.outcome());
+            PartitionInfo next = decision.next();
+            return next == null ? row : row.with(next);
+        });
+        return new ReassignmentResult(outcomes, tx.version());
+    }
+
+    private Decision decide(Reassignment asked, PartitionInfo p) {
         List<Integer> target = asked.replicas();
         if (target == null) {
             return cancel(p);

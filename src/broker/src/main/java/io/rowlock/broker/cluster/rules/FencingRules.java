@@ -1,0 +1,133 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.LeadershipStore;
+import io.rowlock.broker.cluster.MetadataStore;
+import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.NodeState;
+import io.rowlock.broker.cluster.rules.MetadataChange.FencingRecorded;
+import io.rowlock.broker.cluster.rules.MetadataChange.NodeStopping;
+import io.rowlock.broker.cluster.rules.MetadataChange.NodesLeft;
+import io.rowlock.broker.cluster.rules.MetadataChange.RefusalReported;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+
+/** Ends registrations, by fencing or by controlled shutdown, and moves the leaderships of those nodes. */
+final class FencingRules {
+
+    /** The outcome of the reports that a peer rejects connections. */
+    enum Verdict {
+        NOT_DUE,
+        /** Enough live nodes have reported it since it last renewed its lease. */
+        DUE,
+        FENCED
+    }
+
+    private FencingRules() {}
+
+    /** The nodes that the caller may fence; see {@link LeadershipStore#deposeLapsed}. */
+    static Set<Integer> lapsed(Nodes nodes, int caller, long callerEpoch) {
+        long now = nodes.nowNanos();
+        Lease own = nodes.leases().get(caller);
+        if (own == null || !nodes.isServing(caller, callerEpoch) || !own.isSteady(now)) {
+            return new TreeSet<>();
+        }
+        // After the clock went back, the caller is steady again one lease later. Every live node has renewed by then.
+        boolean renewedOnThisClock = now - own.renewedAtNanos() >= 0;
+        Set<Integer> lapsed = nodes.serving();
+        lapsed.removeIf(id -> {
+            Lease lease = nodes.leases().get(id);
+            return lease == null || (lease.isValid(now) && !(renewedOnThisClock && lease.isFromTheFuture(now)));
+        });
+        return lapsed;
+    }
+
+    static Set<Integer> fenceLapsed(MetadataTransaction tx, int caller, long callerEpoch) {
+        // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
+        Set<Integer> locked = tx.read().tryLockLeases(lapsed(tx.read().nodes(), caller, callerEpoch));
+        Nodes nodes = tx.read().nodes();
+        Set<Integer> lapsed = lapsed(nodes, caller, callerEpoch);
+        lapsed.retainAll(locked);
+        if (!lapsed.isEmpty()) {
+            fence(tx, nodes, lapsed, caller, FencingRecorded.Cause.LEASE);
+        }
+        return lapsed;
+    }
+
+    /** Stores the report of a rejected connection, if it is valid. */
+    static void reportRefusal(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
+        Nodes nodes = tx.read().nodes();
+        PeerReport report = new PeerReport(reporter, reporterEpoch, peer, peerEpoch, Set.of(), nodes.nowNanos());
+        if (report.isValid(nodes)) {
+            tx.add(new RefusalReported(report));
+        }
+    }
+
+    static Verdict verdict(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
+        List<PeerReport> reports = tx.read().refusals();
+        Nodes nodes = tx.read().nodes();
+        NodeInfo node = nodes.node(peer);
+        Lease lease = nodes.leases().get(peer);
+        boolean reporterCounts =
+                reporter != peer && nodes.isServing(reporter, reporterEpoch) && nodes.hasValidLease(reporter);
+        if (!reporterCounts || node == null || lease == null || node.brokerEpoch() != peerEpoch) {
+            return Verdict.NOT_DUE;
+        }
+        if (node.state() == NodeState.FENCED) {
+            return Verdict.FENCED;
+        }
+        long sinceLastRenewal = reports.stream()
+                .filter(report ->
+                        report.peer() == peer && report.counts(nodes) && report.atNanos() - lease.renewedAtNanos() >= 0)
+                .count();
+        return sinceLastRenewal >= LeadershipStore.REFUSALS_TO_DEPOSE ? Verdict.DUE : Verdict.NOT_DUE;
+    }
+
+    /** Fences the peer if that is {@linkplain Verdict#DUE due}; returns whether it is fenced now. */
+    static boolean fenceRefusing(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
+        boolean renewing = tx.read().tryLockLeases(Set.of(peer)).isEmpty();
+        Verdict verdict = verdict(tx, reporter, reporterEpoch, peer, peerEpoch);
+        if (verdict != Verdict.DUE || renewing) {
+            return verdict == Verdict.FENCED;
+        }
+        fence(tx, tx.read().nodes(), Set.of(peer), reporter, FencingRecorded.Cause.REFUSED);
+        return true;
+    }
+
+    /** See {@link LeadershipStore#handOver}. */
+    static long beginShutdown(MetadataTransaction tx, int nodeId, long brokerEpoch) {
+        Nodes nodes = tx.read().nodes();
+        if (nodes.isServing(nodeId, brokerEpoch)) {
+            if (nodes.isActive(nodeId)) {
+                tx.add(new NodeStopping(nodeId));
+            }
+            tx.update(
+                    tx.read().partitionsOn(Set.of(nodeId)),
+                    (id, row) -> row.with(PartitionRules.handedOver(row.info(), nodeId, nodes::isLive)));
+        }
+        return tx.version();
+    }
+
+    /** See {@link MetadataStore#releaseLease}. */
+    static void completeShutdown(MetadataTransaction tx, int nodeId, long brokerEpoch) {
+        Nodes nodes = tx.read().nodes();
+        if (nodes.isServing(nodeId, brokerEpoch)) {
+            leave(tx, nodes, Set.of(nodeId), NodeState.STOPPED);
+        }
+    }
+
+    private static void fence(
+            MetadataTransaction tx, Nodes nodes, Set<Integer> fenced, int by, FencingRecorded.Cause cause) {
+        int changedPartitions = leave(tx, nodes, fenced, NodeState.FENCED);
+        tx.add(new FencingRecorded(fenced, by, cause, changedPartitions));
+    }
+
+    private static int leave(MetadataTransaction tx, Nodes nodes, Set<Integer> leaving, NodeState state) {
+        tx.add(new NodesLeft(leaving, state));
+        IntPredicate staying = id -> nodes.isActive(id) && !leaving.contains(id);
+        return tx.update(
+                tx.read().partitionsOn(leaving),
+                (id, row) -> row.with(PartitionRules.left(row.info(), leaving, staying)));
+    }
+}

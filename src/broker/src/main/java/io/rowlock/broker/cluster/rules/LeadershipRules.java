@@ -1,0 +1,155 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.ElectionOutcome;
+import io.rowlock.broker.cluster.ElectionType;
+import io.rowlock.broker.cluster.InSyncChange;
+import io.rowlock.broker.cluster.InSyncChange.Member;
+import io.rowlock.broker.cluster.InSyncResult;
+import io.rowlock.broker.cluster.InSyncResult.Altered;
+import io.rowlock.broker.cluster.InSyncResult.Reason;
+import io.rowlock.broker.cluster.InSyncResult.Refused;
+import io.rowlock.broker.cluster.LeadershipStore;
+import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.ReplicaCondition;
+import io.rowlock.broker.cluster.Silence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** ISR changes, requested elections and offline replicas. Each partition of a call succeeds or fails by itself. */
+final class LeadershipRules {
+
+    private LeadershipRules() {}
+
+    /** See {@link LeadershipStore#alterInSync}. */
+    static List<InSyncResult> alterIsr(
+            MetadataTransaction tx, int nodeId, long brokerEpoch, List<InSyncChange> changes) {
+        changes.forEach(change -> change.check(nodeId));
+        Nodes nodes = tx.read().nodes();
+        Map<PartitionId, StoredPartition> rows = tx.read()
+                .partitions(changes.stream().map(InSyncChange::partition).toList());
+        Map<PartitionId, PartitionInfo> altered = new HashMap<>();
+        List<InSyncResult> results = new ArrayList<>(changes.size());
+        for (InSyncChange change : changes) {
+            StoredPartition row = rows.get(change.partition());
+            InSyncResult result = alterIsr(nodes, nodeId, brokerEpoch, change, row == null ? null : row.info());
+            if (result instanceof Altered done) {
+                altered.put(change.partition(), done.now());
+            }
+            results.add(result);
+        }
+        tx.update(rows, (id, row) -> row.with(altered.getOrDefault(id, row.info())));
+        return results;
+    }
+
+    /** The change completes a reassignment if it brings the last target replica into the ISR. */
+    private static InSyncResult alterIsr(
+            Nodes nodes, int nodeId, long brokerEpoch, InSyncChange change, @Nullable PartitionInfo p) {
+        if (p == null
+                || !nodes.isServing(nodeId, brokerEpoch)
+                || p.leader() != nodeId
+                || p.leaderEpoch() != change.leaderEpoch()) {
+            return new Refused(Reason.NOT_LEADER, p);
+        }
+        if (p.partitionEpoch() != change.partitionEpoch()) {
+            return new Refused(Reason.STALE, p);
+        }
+        if (!change.members().stream().allMatch(member -> isEligible(nodes, member, p))) {
+            return new Refused(Reason.INELIGIBLE, p);
+        }
+        List<Integer> members = change.members().stream().map(Member::nodeId).toList();
+        PartitionInfo promised = p.withStandby(p.standby().promising(change.minInSync()));
+        PartitionInfo moved = ReassignmentRules.finished(promised, p.targetReplicas(), members, nodes);
+        return new Altered(moved != null ? moved : promised.withInSync(members));
+    }
+
+    private static boolean isEligible(Nodes nodes, Member member, PartitionInfo p) {
+        int id = member.nodeId();
+        return p.inSyncReplicas().contains(id)
+                || (p.replicas().contains(id) && nodes.isCurrent(id, member.brokerEpoch()) && canLead(nodes, id, p));
+    }
+
+    /** See {@link LeadershipStore#elect}. */
+    static Map<PartitionId, ElectionOutcome> elect(
+            MetadataTransaction tx, ElectionType type, List<PartitionId> partitions) {
+        Nodes nodes = tx.read().nodes();
+        boolean preferred = type == ElectionType.PREFERRED;
+        Map<Integer, Silence> silences = preferred ? SilenceRules.current(tx, nodes) : Map.of();
+        Set<PartitionId> recovering = preferred ? Set.of() : tx.read().recovering(partitions);
+        ElectionOutcome noCandidate =
+                preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;
+        Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>();
+        partitions.forEach(id -> outcomes.put(id, ElectionOutcome.UNKNOWN_PARTITION));
+        tx.update(tx.read().partitions(partitions), (id, row) -> {
+            PartitionInfo p = row.info();
+            if (preferred ? p.leader() == p.replicas().get(0) : p.leader() != PartitionInfo.NO_LEADER) {
+                outcomes.put(id, ElectionOutcome.NOT_NEEDED);
+                return row;
+            }
+            // A recovering partition waits for its replicas' reports, so that no shorter log wins.
+            PartitionInfo next = recovering.contains(id)
+                    ? null
+                    : preferred ? electPreferred(nodes, silences, p) : electUnclean(nodes, row);
+            outcomes.put(id, next == null ? noCandidate : ElectionOutcome.ELECTED);
+            return next == null ? row : row.with(next);
+        });
+        return outcomes;
+    }
+
+    private static @Nullable PartitionInfo electPreferred(
+            Nodes nodes, Map<Integer, Silence> silences, PartitionInfo p) {
+        int preferred = p.replicas().get(0);
+        if (!p.inSyncReplicas().contains(preferred) || !canLead(nodes, preferred, p)) {
+            return null;
+        }
+        PartitionInfo next = p.withLeader(preferred, p.inSyncReplicas());
+        // A node that its followers cannot reach would lose the partition again at once.
+        Silence silence = silences.get(preferred);
+        return silence == null || silence.relieve(next).equals(next) ? next : null;
+    }
+
+    /** Prefers the last ISR member. A replica that a reassignment is adding comes last, because it may be almost empty. */
+    private static @Nullable PartitionInfo electUnclean(Nodes nodes, StoredPartition row) {
+        PartitionInfo p = row.info();
+        List<Integer> lastInSync = p.inSyncReplicas().isEmpty() && p.replicas().contains(row.lastInSync())
+                ? List.of(row.lastInSync())
+                : List.of();
+        return Stream.of(lastInSync, p.originalReplicas(), p.addingReplicas())
+                .flatMap(List::stream)
+                .filter(id -> canLead(nodes, id, p))
+                .findFirst()
+                .map(leader -> p.withLeader(leader, List.of(leader)))
+                // The ELR is void, because its members truncate to the new leader's log.
+                .map(next ->
+                        next.withStandby(next.standby().without(next.standby().replicas())))
+                .orElse(null);
+    }
+
+    private static boolean canLead(Nodes nodes, int nodeId, PartitionInfo p) {
+        return nodes.isLive(nodeId) && !p.offlineReplicas().contains(nodeId);
+    }
+
+    /** See {@link LeadershipStore#reportReplicas}. */
+    static boolean reportReplicas(
+            MetadataTransaction tx, int nodeId, long brokerEpoch, Map<PartitionId, ReplicaCondition> conditions) {
+        Nodes nodes = tx.read().nodes();
+        if (!nodes.isServing(nodeId, brokerEpoch)) {
+            return false;
+        }
+        tx.update(
+                tx.read().partitions(conditions.keySet()),
+                (id, row) -> row.with(
+                        switch (Objects.requireNonNull(conditions.get(id))) {
+                            case SERVED -> PartitionRules.recovered(row.info(), nodeId, nodes::isActive);
+                            case WITHOUT_ROOM -> PartitionRules.offline(row.info(), nodeId, nodes::isActive);
+                            case FAILED -> PartitionRules.failed(row.info(), nodeId, nodes::isActive);
+                        }));
+        return true;
+    }
+}

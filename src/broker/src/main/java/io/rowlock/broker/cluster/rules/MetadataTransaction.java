@@ -1,0 +1,94 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.PartitionId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a rule: its reader, and the changes that it has decided on. The store writes them afterwards. Not thread-safe. */
+public final class MetadataTransaction {
+
+    private final MetadataReader reader;
+    private final List<MetadataChange> changes = new ArrayList<>();
+    private final ChangeSummary summary = new ChangeSummary();
+    private MetadataReader.@Nullable Cluster cluster;
+
+    public MetadataTransaction(MetadataReader reader) {
+        this.reader = reader;
+    }
+
+    /** Passes the changes to a store's table mapping, in order. */
+    public void writeTo(MetadataWriter writer) {
+        changes.forEach(change -> change.writeTo(writer));
+    }
+
+    /** If this is not empty, the store records it under {@link #version()}. */
+    public ChangeSummary summary() {
+        return summary;
+    }
+
+    /** The first version that contains the changes so far. */
+    public long version() {
+        return cluster().version() + (summary.isEmpty() ? 0 : 1);
+    }
+
+    /** The highest broker epoch in use after the changes. */
+    public long lastBrokerEpoch() {
+        return cluster().lastBrokerEpoch();
+    }
+
+    MetadataReader read() {
+        return reader;
+    }
+
+    void add(MetadataChange change) {
+        changes.add(change);
+        change.addTo(summary);
+    }
+
+    /**
+     * Applies {@code rule} to each partition, and adds those that it changes.
+     *
+     * @return the number of changed partitions
+     */
+    int update(
+            Map<PartitionId, StoredPartition> partitions,
+            BiFunction<PartitionId, StoredPartition, StoredPartition> rule) {
+        Map<PartitionId, StoredPartition> changed = new LinkedHashMap<>();
+        partitions.forEach((id, partition) -> {
+            StoredPartition next = rule.apply(id, partition);
+            if (!next.equals(partition)) {
+                changed.put(id, next);
+            }
+        });
+        if (!changed.isEmpty()) {
+            add(new MetadataChange.PartitionsChanged(changed));
+        }
+        return changed.size();
+    }
+
+    MetadataReader.Cluster cluster() {
+        if (cluster == null) {
+            cluster = reader.cluster();
+        }
+        return cluster;
+    }
+
+    /** The version of this transaction, provided that it changes something. */
+    long nextVersion() {
+        return cluster().version() + 1;
+    }
+
+    long newBrokerEpoch() {
+        skipTo(cluster().version(), lastBrokerEpoch() + 1);
+        return lastBrokerEpoch();
+    }
+
+    /** Continues as if these were the last version and the last broker epoch. */
+    void skipTo(long version, long lastBrokerEpoch) {
+        cluster = new MetadataReader.Cluster(cluster().clusterId(), version, lastBrokerEpoch);
+    }
+}

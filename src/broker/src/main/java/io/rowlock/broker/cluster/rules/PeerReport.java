@@ -1,0 +1,27 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.LeadershipStore;
+import java.util.Set;
+
+/**
+ * One node's report that a peer rejects connections or does not respond. A store holds the latest one for each peer and reporter.
+ *
+ * @param reachable the nodes that the reporter does reach; empty for a rejected connection
+ * @param atNanos the time of the report on the store's clock
+ */
+public record PeerReport(
+        int reporter, long reporterEpoch, int peer, long peerEpoch, Set<Integer> reachable, long atNanos) {
+
+    /** Whether both registrations still hold, and the reporter is another node with a valid lease. */
+    boolean isValid(Nodes nodes) {
+        return reporter != peer
+                && nodes.isServing(peer, peerEpoch)
+                && nodes.isServing(reporter, reporterEpoch)
+                && nodes.hasValidLease(reporter);
+    }
+
+    /** Whether the report is valid and recent enough to act on. */
+    boolean counts(Nodes nodes) {
+        return isValid(nodes) && nodes.nowNanos() - atNanos <= LeadershipStore.REFUSAL_COUNTS_FOR.toNanos();
+    }
+}

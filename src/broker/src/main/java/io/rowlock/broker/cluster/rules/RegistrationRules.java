@@ -1,0 +1,106 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.DisplacedReplica;
+import io.rowlock.broker.cluster.MetadataStore;
+import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.NodeRegistration;
+import io.rowlock.broker.cluster.NodeState;
+import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.RegistrationResult;
+import io.rowlock.broker.cluster.rules.MetadataChange.NodeRegistered;
+import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasDisplaced;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+
+/** Decides one {@linkplain MetadataStore#register registration}, and its effect on the node's partitions. */
+final class RegistrationRules {
+
+    private final MetadataTransaction tx;
+    private final NodeRegistration node;
+    private final int id;
+    private final IntPredicate active;
+    private final Set<PartitionId> missing;
+
+    private RegistrationRules(MetadataTransaction tx, NodeRegistration node, Nodes nodes) {
+        this.tx = tx;
+        this.node = node;
+        this.id = node.nodeId();
+        this.active = other -> other == node.nodeId() || nodes.isActive(other);
+        List<String> topics =
+                node.missingLogs().stream().map(log -> log.partition().topic()).toList();
+        this.missing = node.missingPartitions(tx.read().topics(List.of(), topics).stream()
+                .collect(Collectors.toMap(StoredTopic::name, StoredTopic::id)));
+    }
+
+    static RegistrationResult register(MetadataTransaction tx, NodeRegistration node) {
+        int id = node.nodeId();
+        tx.read().lockLease(id);
+        Nodes nodes = tx.read().nodes();
+        NodeInfo known = nodes.node(id);
+        NodeInfo replaced = known == null || known.directoryId().equals(node.directoryId()) ? null : known;
+        Lease lease = nodes.leases().get(id);
+        if (replaced != null && lease != null && lease.isValid(nodes.nowNanos())) {
+            return new RegistrationResult.HeldByOther(Duration.ofNanos(lease.untilNanos() - nodes.nowNanos()));
+        }
+        RegistrationRules rules = new RegistrationRules(tx, node, nodes);
+        if (replaced == null) {
+            tx.update(tx.read().partitionsOn(Set.of(id)), rules::withSameDirectory);
+        } else {
+            rules.replaceDirectory(replaced);
+        }
+        // Last, because the lease starts when it is written.
+        long epoch = tx.newBrokerEpoch();
+        tx.add(new NodeRegistered(
+                new NodeInfo(id, epoch, node.directoryId(), node.rack(), node.endpoints(), NodeState.ACTIVE),
+                node.leaseTtl()));
+        return new RegistrationResult.Registered(tx.cluster().clusterId(), epoch, tx.version());
+    }
+
+    private StoredPartition withSameDirectory(PartitionId partition, StoredPartition row) {
+        if (missing.contains(partition)) {
+            return withoutData(row);
+        }
+        if (!node.mayLackOf(partition.topicId())) {
+            return row.with(PartitionRules.returned(row.info(), id, active));
+        }
+        StoredPartition next = row.with(PartitionRules.dataLost(row.info(), id, active));
+        return row.info().inSyncReplicas().contains(id) ? next.withLastInSync(id) : next;
+    }
+
+    private StoredPartition withoutData(StoredPartition row) {
+        return row.with(PartitionRules.dataLost(row.info(), id, active)).withoutLastInSync(id);
+    }
+
+    /** Remembers the complete replicas of the previous directory, and restores those of this one if it was here before. */
+    private void replaceDirectory(NodeInfo previous) {
+        Map<PartitionId, DisplacedReplica> returning = tx.read().displacedReplicas(id, node.directoryId());
+        Map<PartitionId, DisplacedReplica> displaced = new HashMap<>();
+        tx.update(tx.read().partitionsOn(Set.of(id)), (partition, row) -> {
+            StoredPartition next = withoutData(row);
+            if (!next.info().equals(row.info()) && next.info().leader() == PartitionInfo.NO_LEADER) {
+                displaced.put(
+                        partition,
+                        new DisplacedReplica(
+                                previous.directoryId(),
+                                previous.brokerEpoch(),
+                                next.info().leaderEpoch()));
+                return next;
+            }
+            DisplacedReplica replica = returning.get(partition);
+            if (replica == null || missing.contains(partition) || !replica.missedNothing(next.info(), id)) {
+                return next;
+            }
+            return replica.isIntact(node, partition.topicId())
+                    ? next.with(PartitionRules.restored(next.info(), id))
+                    : next.withLastInSync(id);
+        });
+        // The previous directory can have rows too, if it returned under a release that ignores them.
+        tx.add(new ReplicasDisplaced(id, Set.of(previous.directoryId(), node.directoryId()), displaced));
+    }
+}

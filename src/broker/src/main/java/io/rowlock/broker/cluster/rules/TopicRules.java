@@ -1,0 +1,127 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.AddPartitionsResult;
+import io.rowlock.broker.cluster.CreateTopicResult;
+import io.rowlock.broker.cluster.DeleteTopicResult;
+import io.rowlock.broker.cluster.NewPartitions;
+import io.rowlock.broker.cluster.NewTopic;
+import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
+import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
+import io.rowlock.broker.cluster.rules.MetadataChange.TopicsDeleted;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Creates, grows and deletes topics. Each topic of a call succeeds or fails by itself. */
+final class TopicRules {
+
+    private TopicRules() {}
+
+    static List<CreateTopicResult> create(MetadataTransaction tx, List<NewTopic> topics) {
+        Map<UUID, Long> versions = new HashMap<>();
+        Map<String, String> takenNames = new HashMap<>();
+        for (StoredTopic topic : tx.read()
+                .topics(
+                        topics.stream().map(NewTopic::id).toList(),
+                        topics.stream().map(NewTopic::name).toList())) {
+            versions.put(topic.id(), tx.version());
+            takenNames.put(TopicInfo.collisionKey(topic.name()), topic.name());
+        }
+        Nodes nodes = tx.read().nodes();
+        List<StoredTopic> created = new ArrayList<>();
+        Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
+        List<CreateTopicResult> results = new ArrayList<>(topics.size());
+        for (NewTopic topic : topics) {
+            // A known id means that the request is a repeat.
+            Long version = versions.get(topic.id());
+            if (version == null) {
+                String taken = takenNames.putIfAbsent(TopicInfo.collisionKey(topic.name()), topic.name());
+                if (taken != null) {
+                    results.add(new CreateTopicResult.NameTaken(taken));
+                    continue;
+                }
+                version = tx.nextVersion();
+                versions.put(topic.id(), version);
+                created.add(new StoredTopic(
+                        topic.id(),
+                        topic.name(),
+                        topic.internal(),
+                        topic.replicas().size(),
+                        topic.configs()));
+                addNew(partitions, new NewPartitions(topic.id(), 0, topic.replicas()), nodes);
+            }
+            results.add(new CreateTopicResult.Created(topic.id(), version));
+        }
+        if (!created.isEmpty()) {
+            tx.add(new TopicsCreated(created));
+            tx.add(new PartitionsCreated(partitions));
+        }
+        return results;
+    }
+
+    static List<AddPartitionsResult> addPartitions(MetadataTransaction tx, List<NewPartitions> additions) {
+        Map<UUID, Integer> counts = new HashMap<>();
+        tx.read()
+                .topics(additions.stream().map(NewPartitions::topicId).toList(), List.of())
+                .forEach(topic -> counts.put(topic.id(), topic.partitionCount()));
+        Nodes nodes = tx.read().nodes();
+        Set<UUID> grown = new HashSet<>();
+        Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
+        List<AddPartitionsResult> results = new ArrayList<>(additions.size());
+        for (NewPartitions added : additions) {
+            Integer count = counts.get(added.topicId());
+            if (count == null) {
+                results.add(new AddPartitionsResult.Unknown());
+            } else if (count != added.countBefore()) {
+                results.add(new AddPartitionsResult.CountDiffers(
+                        count, grown.contains(added.topicId()) ? tx.nextVersion() : tx.version()));
+            } else {
+                addNew(partitions, added, nodes);
+                counts.put(added.topicId(), added.countAfter());
+                grown.add(added.topicId());
+                results.add(new AddPartitionsResult.Added(tx.nextVersion()));
+            }
+        }
+        if (!grown.isEmpty()) {
+            tx.add(new PartitionsCreated(partitions));
+        }
+        return results;
+    }
+
+    static List<DeleteTopicResult> delete(MetadataTransaction tx, List<UUID> topicIds) {
+        Set<UUID> existing = tx.read().topics(topicIds, List.of()).stream()
+                .map(StoredTopic::id)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!existing.isEmpty()) {
+            tx.add(new TopicsDeleted(Set.copyOf(existing)));
+        }
+        List<DeleteTopicResult> results = new ArrayList<>(topicIds.size());
+        for (UUID id : topicIds) {
+            // An id that is listed twice is unknown the second time.
+            results.add(
+                    existing.remove(id)
+                            ? new DeleteTopicResult.Deleted(tx.version())
+                            : new DeleteTopicResult.Unknown());
+        }
+        return results;
+    }
+
+    private static void addNew(Map<PartitionId, PartitionInfo> partitions, NewPartitions added, Nodes nodes) {
+        int index = added.countBefore();
+        for (List<Integer> replicas : added.replicas()) {
+            partitions.put(
+                    new PartitionId(added.topicId(), index),
+                    PartitionRules.created(index, replicas, nodes::isInactive));
+            index++;
+        }
+    }
+}
