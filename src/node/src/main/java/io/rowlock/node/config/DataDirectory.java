@@ -43,7 +43,10 @@ final class DataDirectory {
                 return Path.of(meant);
             }
         } catch (InvalidPathException | IOException e) {
-            throw Texts.wrong(KEY, written, "the path of a directory (" + e.getMessage() + ")");
+            boolean unencodable =
+                    e instanceof InvalidPathException && meant.chars().anyMatch(c -> c > 127);
+            String advice = unencodable ? ", or set LC_ALL=C.UTF-8 for its non-ASCII characters" : "";
+            throw Texts.wrong(KEY, written, "the path of a directory (" + e.getMessage() + ")" + advice);
         }
         throw Texts.wrong(
                 KEY, written, "the path of a directory, such as /var/lib/rowlock, ~/rowlock or ${HOME}/rowlock");
