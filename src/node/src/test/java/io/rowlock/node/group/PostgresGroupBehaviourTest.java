@@ -320,9 +320,9 @@ class PostgresGroupBehaviourTest {
         }
         assertThat(Long.parseLong(ask("SELECT n_tup_upd" + OF_COMMITS)) - updates)
                 .isGreaterThanOrEqualTo(500 * 64);
-        // A page that filled up before anything on it could be cleaned lets a row move, now and then.
+        // Rows move while another snapshot, such as that of an automatic ANALYZE, keeps a full page from being pruned.
         assertThat(Long.parseLong(ask("SELECT n_tup_upd - n_tup_hot_upd" + OF_COMMITS)) - notHot)
-                .isLessThan(64);
+                .isLessThan(500 * 64 / 20);
         assertThat(Long.parseLong(ask("SELECT pg_total_relation_size('rowlock.committed_offset')")))
                 .isLessThan(500_000);
     }
