@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The cluster's row, locked until the end of the transaction: whoever holds it is the only one that changes metadata.
+ * Runs metadata transactions under a lock on the cluster's row, so that they commit one at a time and in version order.
  *
  * <p>PostgreSQL does not hand an updated row to its waiters in order, so a busy writer could starve the others. Writers therefore
  * queue for advisory locks first, which are granted in arrival order. A bulk writer passes a second queue before that one, so at
@@ -19,13 +19,12 @@ import java.util.function.Function;
  */
 final class ClusterLock {
 
-    /** How many versions followers can be behind and still be told the difference. */
+    /** A node that is more versions behind reads everything. */
     static final int VERSIONS_KEPT = 1_000;
 
     /**
-     * More topics than this are not listed. Where they came or changed as a whole, reading everything costs followers less; where
-     * only partitions changed, they look for those of this version. Deletions always are listed, because only what is listed as
-     * deleted is removed from disk.
+     * A version lists at most this many topics. Beyond that, nodes read everything, or scan for the partitions of that version.
+     * Deletions are always listed, because nodes delete only the logs of listed topics.
      */
     static final int TOPICS_LISTED = 1_000;
 

@@ -4,7 +4,7 @@ import io.rowlock.broker.cluster.LeaseRenewal;
 import java.time.Duration;
 import java.util.Collection;
 
-/** The lease rows. Time is the database's own, at the moment of the statement. */
+/** Grants, renews and ends leases. Times are from PostgreSQL's clock at the moment of the statement. */
 final class Leases {
 
     private static final String RENEW = """

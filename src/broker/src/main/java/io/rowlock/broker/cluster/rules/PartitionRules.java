@@ -9,18 +9,17 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * What becomes of a partition when nodes come and go. Each answers the partition itself where nothing changes.
+ * The effect on one partition when nodes join, leave or lose a replica. Each method returns its argument if nothing changes.
  *
- * <p>Where there is a leader, all in-sync replicas are nodes that serve, and none of them is offline. Where there is none, no in-sync
- * replica is that of an active node, unless it is offline, and no replica on {@linkplain Standby standby}: whichever of them can be
- * served next has everything, and leads. A lease that lapsed changes nothing of this by itself, because it may be renewed, without
- * any look at partitions, until somebody deposes its node.
+ * <p>They maintain two invariants. If a partition has a leader, every ISR member is a serving node and none is offline. If it has
+ * none, no member of the ISR or the {@linkplain Standby ELR} is both active and online, and the first one to return leads. A lapsed
+ * lease alone changes nothing, because the node can still renew it until it is fenced.
  */
 final class PartitionRules {
 
     private PartitionRules() {}
 
-    /** A new partition: nodes that are known not to take part are not in sync, unless all are, since it is empty. */
+    /** A new partition. Inactive nodes start outside the ISR, unless all replicas are inactive. */
     static PartitionInfo created(int index, List<Integer> replicas, IntPredicate absent) {
         List<Integer> present = replicas.stream().filter(id -> !absent.test(id)).toList();
         return present.isEmpty()
@@ -29,10 +28,9 @@ final class PartitionRules {
     }
 
     /**
-     * Nodes leave the cluster with what they have. The in-sync replicas stay as they are where nobody can lead: any of them has
-     * everything.
+     * Nodes leave the cluster with their data intact. If no replica can lead, the ISR stays, so that any member can lead later.
      *
-     * @param active of whom the leaving nodes are none any more
+     * @param active false for the leaving nodes
      */
     static PartitionInfo left(PartitionInfo p, Set<Integer> leaving, IntPredicate active) {
         boolean leaderLeaves = leaving.contains(p.leader());
@@ -57,7 +55,7 @@ final class PartitionRules {
                 .orElse(PartitionInfo.NO_LEADER);
     }
 
-    /** A node registered that has its data. */
+    /** A node registers with its data intact. */
     static PartitionInfo returned(PartitionInfo p, int nodeId, IntPredicate active) {
         if (p.leader() == nodeId) {
             return p.withLeader(nodeId, p.inSyncReplicas());
@@ -66,8 +64,8 @@ final class PartitionRules {
     }
 
     /**
-     * An active node leads if nobody does and it has everything. Those that are not there have that, too, and nobody knows yet whether
-     * this one's log can be opened: so they {@linkplain Standby stand by} until the leader says that it is to do without them.
+     * Gives a leaderless partition to a node that has all acknowledged records. Its log may still fail to open, so the ISR members
+     * that are down stay in the ELR until the new leader changes the ISR.
      */
     private static PartitionInfo ledAgain(PartitionInfo p, int nodeId, IntPredicate active) {
         if (p.leader() != PartitionInfo.NO_LEADER) {
@@ -87,8 +85,8 @@ final class PartitionRules {
     }
 
     /**
-     * A replica lost nothing for certain, or may have: what is mended by hand may be shorter than what was acknowledged. So nobody waits
-     * for it where another one has everything.
+     * A replica's log has failed. A log that an operator repairs may lack acknowledged records, so a leaderless partition does not
+     * wait for it if another replica is complete.
      */
     static PartitionInfo failed(PartitionInfo p, int nodeId, IntPredicate active) {
         PartitionInfo next = offline(p, nodeId, active);
@@ -108,7 +106,7 @@ final class PartitionRules {
                 .withOffline(next.offlineReplicas(), p.partitionEpoch() + 1);
     }
 
-    /** A node cannot serve its replica any more: it leaves what somebody else can have. */
+    /** A node cannot serve its replica. It gives up the leadership, and leaves the ISR if another replica leads. */
     static PartitionInfo offline(PartitionInfo p, int nodeId, IntPredicate active) {
         if (!p.replicas().contains(nodeId) || p.offlineReplicas().contains(nodeId)) {
             return p;
@@ -116,11 +114,11 @@ final class PartitionRules {
         List<Integer> offline = new ArrayList<>(p.offlineReplicas());
         offline.add(nodeId);
         PartitionInfo next = left(p, Set.of(nodeId), id -> id != nodeId && active.test(id));
-        // What is mended by hand may be shorter than what was acknowledged.
+        // A log that an operator repairs may lack acknowledged records.
         return next.withStandby(next.standby().without(List.of(nodeId))).withOffline(offline, p.partitionEpoch() + 1);
     }
 
-    /** A node can serve its replica again. */
+    /** An offline replica is available again. */
     static PartitionInfo recovered(PartitionInfo p, int nodeId, IntPredicate active) {
         if (!p.offlineReplicas().contains(nodeId)) {
             return p;
@@ -132,7 +130,7 @@ final class PartitionRules {
         return active.test(nodeId) ? ledAgain(online, nodeId, active).withOffline(offline, nextEpoch) : online;
     }
 
-    /** A node registered that lacks what it had, or may lack some of it. */
+    /** A node registers that may lack acknowledged records. It leaves the ISR and the ELR. */
     static PartitionInfo dataLost(PartitionInfo p, int nodeId, IntPredicate active) {
         List<Integer> lost = List.of(nodeId);
         if (!p.inSyncReplicas().contains(nodeId)) {
@@ -164,7 +162,7 @@ final class PartitionRules {
                         .withLeader(nodeId, List.of(nodeId));
     }
 
-    /** A node is about to stop: it leaves what somebody else can have. */
+    /** A node begins a controlled shutdown. It leaves each ISR that has another live member. */
     static PartitionInfo handedOver(PartitionInfo p, int nodeId, IntPredicate live) {
         if (p.leader() == PartitionInfo.NO_LEADER || !p.inSyncReplicas().contains(nodeId)) {
             return p;
@@ -179,7 +177,7 @@ final class PartitionRules {
                 : p.withInSync(others);
     }
 
-    /** The first in-sync replica that is wanted, in the order of preference. */
+    /** The first ISR member in replica order that is {@code wanted}. */
     static int firstInSync(PartitionInfo p, IntPredicate wanted) {
         return p.replicas().stream()
                 .filter(id -> p.inSyncReplicas().contains(id) && wanted.test(id))

@@ -56,7 +56,7 @@ final class ReassignmentRules {
         return new Decision(ReassignmentOutcome.ACCEPTED, towards(p, target));
     }
 
-    /** Null if the partition is there, or on its way there, already. */
+    /** Null if {@code target} is already the assignment, or the target of the current reassignment. */
     private @Nullable PartitionInfo towards(PartitionInfo p, List<Integer> target) {
         if (target.equals(p.targetReplicas())) {
             return null;
@@ -66,8 +66,8 @@ final class ReassignmentRules {
             return finished;
         }
         List<Integer> original = p.originalReplicas();
-        // What an earlier reassignment was adding goes at once, unless it is in sync already: then it counts like the
-        // others. Where nobody is in sync, it may have what the others lack.
+        // A replica that an earlier reassignment was adding is removed at once, unless it has joined the ISR.
+        // With an empty ISR it stays too, because it may hold records that the others lack.
         List<Integer> leaving = p.replicas().stream()
                 .filter(id -> !target.contains(id))
                 .filter(id -> original.contains(id)
@@ -81,9 +81,9 @@ final class ReassignmentRules {
     }
 
     /**
-     * The partition on its wanted replicas alone, if all of them are in sync and one can lead; otherwise null.
+     * The partition on its target replicas alone, if all of them are in the ISR and one can lead. Otherwise null.
      *
-     * @param inSync the in-sync replicas as they will be
+     * @param inSync the ISR after this change
      */
     static @Nullable PartitionInfo finished(PartitionInfo p, List<Integer> target, List<Integer> inSync, Nodes nodes) {
         boolean anyChange = p.isMoving() || !target.equals(p.replicas());
@@ -103,7 +103,7 @@ final class ReassignmentRules {
                 : new Decision(ReassignmentOutcome.ACCEPTED, back);
     }
 
-    /** Null if none of these replicas could lead that has everything. */
+    /** Null if none of these replicas has all acknowledged records and can lead. */
     private static @Nullable PartitionInfo onlyOn(
             PartitionInfo p, List<Integer> replicas, List<Integer> inSync, Nodes nodes) {
         List<Integer> staying = inSync.stream().filter(replicas::contains).toList();
@@ -119,7 +119,7 @@ final class ReassignmentRules {
                 return null;
             }
         }
-        // Without a leader any of those in sync will do once it is back; where nobody is, who goes may have most.
+        // If no ISR member would remain, a removed replica may be the most complete one.
         return staying.isEmpty() ? null : p.withReplicas(leader, replicas, staying, List.of(), List.of());
     }
 }
