@@ -39,6 +39,13 @@ class DirectoryMistakesTest {
         assertThat(Clients.readAll(cluster, List.of(partition), Map.of())).hasSize(RECORDS);
     }
 
+    private static void awaitBothInSync(TopicPartition partition) {
+        String sql = "SELECT cardinality(in_sync_replicas) FROM rowlock.v_partitions WHERE topic = '%s'";
+        Wait.until(
+                "the ISR is full",
+                () -> cluster.query(sql.formatted(partition.topic())).contains(2));
+    }
+
     private static void awaitLine(RowlockProcess node, String... phrases) {
         Wait.await("the log line")
                 .untilAsserted(() -> assertThat(node.output().lines())
@@ -65,7 +72,7 @@ class DirectoryMistakesTest {
     void removedPartitionsAreCopiedAgainOrWaitForTheOperator() throws IOException {
         TopicPartition single = filled("single", 1);
         TopicPartition replicated = filled("replicated", 1, 2);
-        cluster.awaitInSync(replicated.topic());
+        awaitBothInSync(replicated);
         RowlockProcess node = cluster.node(1);
         node.kill();
         Path files = node.partitionDirectory(single.topic(), 0);
@@ -74,7 +81,7 @@ class DirectoryMistakesTest {
         node.start();
         awaitLine(node, replicated.toString(), "are missing", "copies the records");
         awaitLine(node, single.toString(), "are missing", "there is no leader");
-        cluster.awaitInSync(replicated.topic());
+        awaitBothInSync(replicated);
         String segment = "00000000000000000000.log";
         assertThat(node.partitionDirectory(replicated.topic(), 0).resolve(segment))
                 .isNotEmptyFile()

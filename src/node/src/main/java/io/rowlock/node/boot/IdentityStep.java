@@ -69,9 +69,9 @@ final class IdentityStep implements Step {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Node " + claim.nodeId() + " last ran on another data directory than " + claim.path()
-                            + ", so its replicas leave the ISR. A partition that has had no leader since a directory left"
-                            + " is led again when that directory returns. If a volume is not mounted, stop the node and"
-                            + " mount it.");
+                            + ". It leaves the ISR of its partitions, and leads again only those that this directory"
+                            + " holds and that have had no leader since it left. If a volume is not mounted, stop the"
+                            + " node and mount it.");
         }
     }
 
