@@ -36,11 +36,6 @@
     </dependency>
     <!-- What runs both: a CDI container with its configuration, and what applications have beside it. -->
     <dependency>
-      <groupId>io.smallrye.reactive</groupId>
-      <artifactId>mutiny-reactive-streams-operators</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
       <version>${weld.version}</version>

@@ -1,29 +1,40 @@
 package io.rowlock.client;
 
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Where a broker listens. */
 record Address(String host, int port) {
 
+    /** An optional listener name, a host (IPv6 with or without brackets), and a port. */
+    private static final Pattern FORM =
+            Pattern.compile("(?:[\\w%.-]*://)?(?:\\[(?<ipv6>[^]]*)]|(?<host>[^\\[]*)):\\+?0*(?<port>\\d{1,5})");
+
     /**
-     * @param text {@code host:port}, with an IPv6 address in brackets
+     * Parses {@code host:port}. As in Kafka's client, a prefix such as {@code PLAINTEXT://} is ignored, and an empty host is the local
+     * one.
+     *
      * @throws IllegalArgumentException if it is something else
      */
     static Address of(String text) {
         String trimmed = text.strip();
-        int colon = trimmed.lastIndexOf(':');
-        try {
-            int port = Integer.parseInt(trimmed.substring(colon + 1));
-            String host = trimmed.substring(0, Math.max(0, colon));
-            if (!host.isEmpty() && port > 0 && port <= 65_535) {
-                return new Address(host.startsWith("[") ? host.substring(1, host.length() - 1) : host, port);
-            }
-        } catch (NumberFormatException notANumber) {
-            // Falls through to the same answer as no port at all.
+        Matcher parts = FORM.matcher(trimmed);
+        int port = parts.matches() ? Integer.parseInt(parts.group("port")) : 0;
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("'" + trimmed + "' is no address of a broker: write it as host:9092");
         }
-        throw new IllegalArgumentException("'" + trimmed + "' is no address of a broker: write it as host:9092");
+        String host = parts.group("ipv6") == null ? parts.group("host") : parts.group("ipv6");
+        return new Address(host.isEmpty() ? "localhost" : host, port);
+    }
+
+    /** Whether the address starts with the name of a protocol that has TLS or SASL. */
+    static boolean namesSecureProtocol(String text) {
+        return text.strip().toUpperCase(Locale.ROOT).matches("(SSL|SASL_SSL|SASL_PLAINTEXT)://.*");
     }
 
     @Override
     public String toString() {
-        return host + ":" + port;
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 }

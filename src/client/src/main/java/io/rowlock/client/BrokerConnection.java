@@ -36,6 +36,7 @@ final class BrokerConnection {
     private final Backoff backoff;
     private final AtomicInteger openCount;
     private final Set<Address> failing;
+    private final OutageLog outages;
     private final Runnable lost;
     private @Nullable CompletableFuture<Open> open;
     private int failures;
@@ -53,6 +54,7 @@ final class BrokerConnection {
             ClientLoop loop,
             AtomicInteger openCount,
             Set<Address> failing,
+            OutageLog outages,
             Runnable lost) {
         this.address = address;
         this.config = config;
@@ -60,6 +62,7 @@ final class BrokerConnection {
         this.loop = loop;
         this.openCount = openCount;
         this.failing = failing;
+        this.outages = outages;
         this.lost = lost;
         this.backoff = new Backoff(config.reconnectBackoff(), config.reconnectBackoffMax());
     }
@@ -108,6 +111,7 @@ final class BrokerConnection {
             next.completeExceptionally(new NodeGoneException(address));
             return;
         }
+        outages.connecting();
         CompletionStage<Open> attempt = loop.here(
                         network.connect(address.host(), address.port(), config.connectTimeout()))
                 .thenCompose(this::greet);
@@ -115,12 +119,14 @@ final class BrokerConnection {
             if (failure != null) {
                 failures++;
                 failing.add(address);
+                outages.failed(failure, failing.containsAll(config.bootstrap()));
                 open = null;
                 next.completeExceptionally(failure);
             } else {
                 failures = 0;
                 failing.remove(address);
                 forgetOnceClosed(opened, next);
+                outages.connected(address);
                 next.complete(opened);
             }
         });

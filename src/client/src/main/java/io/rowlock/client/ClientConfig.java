@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * How a client finds its cluster and deals with its brokers.
  *
- * @param bootstrapServers the brokers to ask first, as {@code host:port}; the others are learnt from them
+ * @param bootstrapServers the brokers to ask first, as {@code host:port}; the others are learnt from them. A prefix such as {@code
+ *     PLAINTEXT://} is ignored
  * @param clientId what brokers call the client in their logs and quotas
  * @param requestTimeout how long a broker may take to answer; afterwards the connection to it counts as broken
  * @param connectTimeout how long a connection may take to come about

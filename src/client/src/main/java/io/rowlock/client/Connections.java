@@ -20,6 +20,7 @@ final class Connections {
     private final AtomicInteger open = new AtomicInteger();
     private final Set<Address> failing = new HashSet<>();
 
+    private final OutageLog outages;
     private Runnable lost = () -> {};
     private boolean closed;
 
@@ -27,6 +28,7 @@ final class Connections {
         this.config = config;
         this.network = network;
         this.loop = loop;
+        this.outages = new OutageLog(config, loop, () -> open.get() > 0);
     }
 
     /** Has {@code task} run whenever a connection broke that was open. */
@@ -37,7 +39,7 @@ final class Connections {
     BrokerConnection to(Address address, Lane lane) {
         return all.computeIfAbsent(new Way(address, lane), any -> {
             BrokerConnection connection =
-                    new BrokerConnection(address, config, network, loop, open, failing, () -> lost.run());
+                    new BrokerConnection(address, config, network, loop, open, failing, outages, () -> lost.run());
             if (closed) {
                 connection.close();
             }
@@ -74,6 +76,7 @@ final class Connections {
     /** For good: none is made any more. */
     void close() {
         closed = true;
+        outages.close();
         closeIf(any -> true);
     }
 }

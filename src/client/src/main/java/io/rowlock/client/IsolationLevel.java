@@ -20,7 +20,12 @@ public enum IsolationLevel {
      * @throws IllegalArgumentException for any other
      */
     public static IsolationLevel of(String name) {
-        return valueOf(name.strip().toUpperCase(Locale.ROOT));
+        try {
+            return valueOf(name.strip().toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "isolation.level must be read_uncommitted or read_committed, not '" + name + "'", e);
+        }
     }
 
     /** On the wire. */

@@ -15,7 +15,12 @@ public enum OffsetReset {
      * @throws IllegalArgumentException for any other
      */
     public static OffsetReset of(String name) {
-        return valueOf(name.strip().toUpperCase(Locale.ROOT));
+        try {
+            return valueOf(name.strip().toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "auto.offset.reset must be earliest, latest or none, not '" + name + "'", e);
+        }
     }
 
     /** Null for nowhere. */

@@ -27,6 +27,8 @@ import java.util.concurrent.Executor;
  */
 public final class RowlockClient {
 
+    private static final System.Logger LOG = System.getLogger(RowlockClient.class.getName());
+
     /** The producers bound what they send themselves, by their buffers. */
     private static final int UNSENT_BYTES_MAX = 256 << 20;
 
@@ -49,6 +51,15 @@ public final class RowlockClient {
 
     /** A client on {@code vertx}, which outlives it. */
     public static RowlockClient create(Vertx vertx, ClientConfig config) {
+        for (String server : config.bootstrapServers()) {
+            if (Address.namesSecureProtocol(server)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Client {0} connects to {1} without TLS or SASL: it supports only PLAINTEXT",
+                        config.clientId(),
+                        server);
+            }
+        }
         ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
         EventLoop eventLoop = context.nettyEventLoop();
         Clock clock = new SystemClock();
@@ -74,8 +85,7 @@ public final class RowlockClient {
                         .withPendingWriteBytesMax(UNSENT_BYTES_MAX),
                 new MemoryBudget(ANSWERS_BYTES_MAX),
                 Buffers.pool(1),
-                new BoundedLog(
-                        System.getLogger(RowlockClient.class.getName()), clock, LOG_LINES_MAX, LOG_LINES_PERIOD));
+                new BoundedLog(LOG, clock, LOG_LINES_MAX, LOG_LINES_PERIOD));
     }
 
     /** A producer of its own: what different ones send to a partition has no order among them. */

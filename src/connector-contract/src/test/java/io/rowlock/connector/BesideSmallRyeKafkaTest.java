@@ -46,6 +46,10 @@ class BesideSmallRyeKafkaTest {
                 Map.entry("mp.messaging.incoming.by-smallrye.auto.offset.reset", "earliest"),
                 Map.entry("mp.messaging.incoming.by-smallrye.value.deserializer", STRINGS + "Deserializer"),
                 Map.entry("mp.messaging.outgoing.to-rowlock.connector", "rowlock"),
+                Map.entry("mp.messaging.outgoing.to-rowlock.propagate-record-key", "true"),
+                Map.entry("mp.messaging.outgoing.to-rowlock.propagate-headers", "tenant"),
+                Map.entry("mp.messaging.outgoing.to-smallrye.propagate-record-key", "true"),
+                Map.entry("mp.messaging.outgoing.to-smallrye.propagate-headers", "tenant"),
                 Map.entry("mp.messaging.outgoing.to-rowlock.topic", "second"),
                 Map.entry("mp.messaging.incoming.by-rowlock.connector", "rowlock"),
                 Map.entry("mp.messaging.incoming.by-rowlock.topic", "second"),
@@ -57,9 +61,12 @@ class BesideSmallRyeKafkaTest {
 
     private static void relay(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
-        topics.write("first", "goes");
+        topics.writeWithHeaders("first", "goes", Map.of("tenant", "7"));
         try (Application application = Application.start(config(broker), Relay.class)) {
             assertThat(topics.readValues("third", 1)).containsExactly("goes there and back");
+            assertThat(topics.read("third", 1))
+                    .extracting(record -> Topics.text(record.key()) + " " + Topics.header(record, "tenant"))
+                    .containsExactly("goes 7");
             assertThat(application.isAlive()).isTrue();
         }
     }

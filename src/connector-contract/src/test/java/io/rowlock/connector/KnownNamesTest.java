@@ -38,6 +38,7 @@ class KnownNamesTest {
                 }
             } else {
                 assertThat(same.type()).as(theirs.name()).isEqualTo(theirs.type());
+                assertThat(same.alias()).as(theirs.name()).isEqualTo(theirs.alias());
                 assertThat(same.direction()).as(theirs.name()).isEqualTo(theirs.direction());
                 if (!OTHER_DEFAULTS.contains(theirs.name())) {
                     assertThat(same.defaultValue()).as(theirs.name()).isEqualTo(theirs.defaultValue());

@@ -5,6 +5,8 @@ import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,33 @@ class ApplicationBeans {
     @Inject
     @Any
     Instance<SerializationFailureHandler<?>> serializationFailures;
+
+    @Inject
+    @Any
+    Instance<Map<String, Object>> configurations;
+
+    @Inject
+    BeanManager manager;
+
+    /** @throws IllegalArgumentException if Jackson is missing */
+    GenericJson json() {
+        try {
+            return new GenericJson(manager);
+        } catch (NoClassDefFoundError e) {
+            throw new IllegalArgumentException(
+                    Encoder.OBJECT_MAPPER + " needs Jackson. Add the dependency io.quarkus:quarkus-jackson", e);
+        }
+    }
+
+    /** The map bean with this {@link Identifier}, or null. The default map may also be {@code @Named}. */
+    @Nullable
+    Map<String, Object> configuration(String name) {
+        return named(configurations, name)
+                .or(() -> name.equals(AttributeSources.DEFAULT_MAP)
+                        ? configurations.select(NamedLiteral.of(name)).stream().findFirst()
+                        : Optional.empty())
+                .orElse(null);
+    }
 
     Optional<RebalanceListener> listener(String name) {
         return named(listeners, name);

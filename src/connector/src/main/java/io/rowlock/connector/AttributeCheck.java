@@ -1,22 +1,25 @@
 package io.rowlock.connector;
 
+import io.rowlock.connector.Attribute.Scope;
+import io.rowlock.connector.KafkasAttributes.Missing;
 import io.rowlock.ports.DidYouMean;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Has a channel with attributes that do nothing fail at the start instead of surprising somebody later. What all channels share
- * ({@code mp.messaging.connector.rowlock.*}) may be for the other direction.
+ * Checks the attributes of a channel at the start, so that none is ignored silently. Shared attributes may be for the other direction.
+ * An inherited attribute fails the start only if running without it would be unsafe or wrong, because {@code kafka.*} and {@code
+ * KAFKA_*} also hold the settings of other programs.
  */
 final class AttributeCheck {
 
@@ -34,102 +37,174 @@ final class AttributeCheck {
             "pausable",
             "initially-paused");
 
-    private static final String SHARED = "mp.messaging.connector.";
-
     private static final ConnectorAttribute[] ATTRIBUTES = Rowlock.class.getAnnotationsByType(ConnectorAttribute.class);
 
-    private final Config config;
     private final String channel;
     private final Direction direction;
-    private final Set<String> own;
+    private final Map<String, ConnectorAttribute> own;
+    private final Map<String, ConnectorAttribute> ofOtherDirection;
+    private final Config root;
+    /** The serde classes that the channel names. */
+    private final List<String> serdes;
 
-    private AttributeCheck(Config config, Direction direction) {
-        this.config = config;
-        this.channel = config.getValue("channel-name", String.class);
+    private final List<Attribute> inherited = new ArrayList<>();
+    private final List<Attribute> forSerdes = new ArrayList<>();
+    private final List<Attribute> unused = new ArrayList<>();
+
+    private AttributeCheck(String channel, Direction direction, Map<String, Attribute> attributes, Config root) {
+        boolean isIncoming = direction == Direction.INCOMING;
+        this.channel = channel;
         this.direction = direction;
-        this.own = names(direction);
+        this.own = declared(direction);
+        this.ofOtherDirection = declared(isIncoming ? Direction.OUTGOING : Direction.INCOMING);
+        this.root = root;
+        this.serdes = attributes.values().stream()
+                .filter(each -> own.containsKey(each.name()) && each.name().endsWith("serializer"))
+                .map(each -> each.value().strip())
+                .toList();
     }
 
-    private static Set<String> names(Direction direction) {
+    private static Map<String, ConnectorAttribute> declared(Direction direction) {
         return Arrays.stream(ATTRIBUTES)
                 .filter(each -> each.direction() == direction || each.direction() == Direction.INCOMING_AND_OUTGOING)
-                .map(ConnectorAttribute::name)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(ConnectorAttribute::name, each -> each));
+    }
+
+    /** The names of all attributes that the connector, the runtime, SmallRye's connector or Kafka's clients declare. */
+    static Set<String> knownNames() {
+        Set<String> names = new HashSet<>(RUNTIMES);
+        Arrays.stream(ATTRIBUTES).map(ConnectorAttribute::name).forEach(names::add);
+        names.addAll(KafkasAttributes.names());
+        names.add(Encoder.NULL_AS_NULL);
+        return names;
     }
 
     /**
-     * All attributes of a channel by name, for the application's own serializers.
+     * Returns the attributes that the channel runs with, and logs those that have no effect.
      *
-     * @throws IllegalArgumentException if there is one that nobody reads, or that asks for what is not there
+     * @param root the application's configuration
+     * @throws IllegalArgumentException if an attribute is misspelt or asks for an unsupported feature
      */
-    static Map<String, String> check(Config config, Direction direction) {
-        return new AttributeCheck(config, direction).run();
-    }
-
-    private Map<String, String> run() {
-        Map<String, String> found = new TreeMap<>();
-        for (String name : config.getPropertyNames()) {
-            String value = config.getConfigValue(name).getValue();
-            if (value != null) {
-                found.put(asWritten(name), value);
+    static List<Attribute> check(String channel, Direction direction, Map<String, Attribute> attributes, Config root) {
+        AttributeCheck check = new AttributeCheck(channel, direction, attributes, root);
+        List<Attribute> effective = new ArrayList<>();
+        for (Attribute attribute : attributes.values()) {
+            if (check.accept(attribute)) {
+                effective.add(attribute);
             }
         }
-        boolean othersRead = Stream.of("key.serializer", "value.serializer", "key.deserializer", "value.deserializer")
-                .map(found::get)
-                .anyMatch(AttributeCheck::isOfApplication);
-        found.forEach((name, value) -> check(name, value, othersRead));
-        return new HashMap<>(found);
+        check.logSummary();
+        return effective;
     }
 
-    /** Variables of the environment have lost their case and punctuation. */
-    private String asWritten(String name) {
-        if (!name.equals(name.toUpperCase(Locale.ROOT))) {
-            return name;
+    /** Returns false if the channel is to use the attribute's default instead. */
+    private boolean accept(Attribute attribute) {
+        String name = attribute.name();
+        ConnectorAttribute declared = own.get(name);
+        if (declared != null) {
+            return attribute.scope() != Scope.INHERITED || acceptInherited(attribute, declared);
         }
-        return Stream.concat(own.stream(), RUNTIMES.stream())
-                .filter(each -> each.replaceAll("\\W", "_").equalsIgnoreCase(name))
-                .findFirst()
-                .orElse(name.toLowerCase(Locale.ROOT).replace('_', '.'));
+        if (ofOtherDirection.containsKey(name) && !RUNTIMES.contains(name)) {
+            if (attribute.scope() == Scope.CHANNEL) {
+                throw rejection(name + " is for the other direction");
+            }
+        } else if (KafkasAttributes.isKnown(name)) {
+            checkKafkas(attribute);
+        } else if (!isReadByBuiltInSerde(name) && (!RUNTIMES.contains(name) || attribute.scope() == Scope.INHERITED)) {
+            checkUnknown(attribute);
+        }
+        return true;
     }
 
-    private static boolean isOfApplication(@Nullable String className) {
-        return className != null
+    private boolean acceptInherited(Attribute attribute, ConnectorAttribute declared) {
+        String value = attribute.value().strip();
+        if (declared.type().matches("int|long") && !value.matches("[-+]?\\d{1,18}")) {
+            throw rejection(attribute + " must be a whole number, not '" + value + "'");
+        }
+        if (KafkasAttributes.hasSafeDefault(attribute.name(), value)) {
+            warn(attribute + "=" + value + " is not supported. The channel uses " + declared.defaultValue());
+            return false;
+        }
+        inherited.add(attribute);
+        return true;
+    }
+
+    private void checkKafkas(Attribute attribute) {
+        String why = KafkasAttributes.whyWithoutEffect(attribute.name()).orElse(null);
+        if (why != null) {
+            warn(attribute + " has no effect, because " + why);
+            return;
+        }
+        Missing missing =
+                KafkasAttributes.missing(attribute.name(), attribute.value()).orElse(null);
+        if (missing == null || (attribute.scope() != Scope.CHANNEL && !missing.appliesTo(direction))) {
+            return;
+        }
+        String problem = "this connector does not have " + attribute
+                + (missing.isEssential() ? "=" + attribute.value().strip() : "") + " yet" + missing.advice();
+        if (attribute.scope() != Scope.INHERITED || missing.isEssential()) {
+            throw rejection(problem);
+        }
+        warn(problem + ". The channel runs without it");
+    }
+
+    private boolean isReadByBuiltInSerde(String name) {
+        return name.equals(Encoder.NULL_AS_NULL)
+                ? serdes.contains(Encoder.OBJECT_MAPPER)
+                : name.matches("((key|value)\\.)?(de)?serializer\\.encoding")
+                        && serdes.stream().anyMatch(serde -> serde.matches(".*\\.(String|UUID)(S|Des)erializer"));
+    }
+
+    private void checkUnknown(Attribute attribute) {
+        String name = attribute.name();
+        String hint = DidYouMean.hint(name, own.keySet());
+        boolean hasSerde = serdes.stream().anyMatch(AttributeCheck::isOfApplication);
+        boolean mayBeForOthers =
+                hasSerde || (attribute.scope() == Scope.CONNECTOR && anyChannelHasSerdeOfApplication());
+        if (attribute.scope() != Scope.INHERITED && (!mayBeForOthers || !hint.isEmpty())) {
+            throw rejection("there is no attribute " + name + hint);
+        }
+        if (!hint.isEmpty()) {
+            warn(attribute + " is not an attribute" + hint);
+        } else if (hasSerde && !name.matches("(dead-letter-queue|delayed-retry-topic)\\..*")) {
+            forSerdes.add(attribute);
+        } else {
+            unused.add(attribute);
+        }
+    }
+
+    private boolean anyChannelHasSerdeOfApplication() {
+        return StreamSupport.stream(root.getPropertyNames().spliterator(), false)
+                .filter(property -> property.toLowerCase(Locale.ROOT).matches("(mp.messaging|kafka).*serializer"))
+                .map(property -> root.getConfigValue(property).getValue())
+                .anyMatch(className -> className != null && isOfApplication(className.strip()));
+    }
+
+    private static boolean isOfApplication(String className) {
+        return !className.isEmpty()
+                && !className.equals(Encoder.OBJECT_MAPPER)
                 && BasicFormat.named(className, "Serializer") == null
                 && BasicFormat.named(className, "Deserializer") == null;
     }
 
-    private void check(String name, String value, boolean othersRead) {
-        if (own.contains(name) || RUNTIMES.contains(name)) {
-            return;
+    private void logSummary() {
+        if (!inherited.isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, "Channel {0} uses {1}", channel, inherited);
         }
-        boolean isShared = String.valueOf(config.getConfigValue(name).getName()).startsWith(SHARED);
-        Set<String> others = names(direction == Direction.INCOMING ? Direction.OUTGOING : Direction.INCOMING);
-        if (others.contains(name)) {
-            if (!isShared) {
-                throw refusal(name + " is for the other direction");
-            }
-            return;
+        if (!forSerdes.isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, "Channel {0} passes {1} only to its serdes", channel, forSerdes);
         }
-        KafkasAttributes.refusal(name, value).ifPresent(why -> {
-            throw refusal(why);
-        });
-        if (KafkasAttributes.isKnown(name)) {
-            KafkasAttributes.whyWithoutEffect(name)
-                    .ifPresent(why -> LOG.log(
-                            System.Logger.Level.INFO,
-                            "Channel {0}: {1} has no effect, because {2}",
-                            channel,
-                            name,
-                            why));
-            return;
-        }
-        String hint = DidYouMean.hint(name, own);
-        if (!othersRead || !hint.isEmpty()) {
-            throw refusal("there is no attribute " + name + hint);
+        if (!unused.isEmpty()) {
+            warn("the connector does not use " + unused
+                    + ". If these are settings of a serializer or deserializer, name its class for the channel");
         }
     }
 
-    private IllegalArgumentException refusal(String why) {
+    private void warn(String problem) {
+        LOG.log(System.Logger.Level.WARNING, "Channel {0}: {1}", channel, problem);
+    }
+
+    private IllegalArgumentException rejection(String why) {
         return new IllegalArgumentException("Channel " + channel + ": " + why);
     }
 }

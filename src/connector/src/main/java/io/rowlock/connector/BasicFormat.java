@@ -6,7 +6,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -97,6 +99,32 @@ record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> writer, Fu
     /** The format whose values are of that type, null if there is none. */
     static @Nullable BasicFormat<?> reading(Class<?> type) {
         return ALL.stream().filter(format -> format.type == type).findFirst().orElse(null);
+    }
+
+    /**
+     * Applies Kafka's {@code serializer.encoding} settings, which the text formats have.
+     *
+     * @param kind {@code serializer} or {@code deserializer}
+     * @throws IllegalArgumentException if the character set is unknown
+     */
+    BasicFormat<T> configured(boolean isKey, String kind, Map<String, String> attributes) {
+        String specific = (isKey ? "key." : "value.") + kind + ".encoding";
+        String attribute = attributes.containsKey(specific) ? specific : kind + ".encoding";
+        String encoding = attributes.get(attribute);
+        if (encoding == null || (type != String.class && type != UUID.class)) {
+            return this;
+        }
+        Charset charset;
+        try {
+            charset = Charset.forName(encoding.strip());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(attribute + " must name a character set, not '" + encoding + "'", e);
+        }
+        return new BasicFormat<>(
+                name,
+                type,
+                value -> String.valueOf(value).getBytes(charset),
+                bytes -> reader.apply(new String(bytes, charset).getBytes(UTF_8)));
     }
 
     byte[] write(Object value) {

@@ -27,9 +27,12 @@ final class BatchMessage {
                 new IncomingKafkaRecordBatchMetadata<>(
                         records.stream().map(IncomingKafkaRecord::source).toList()),
                 context);
+        Object smallRyes = ForeignTypes.HAS_SMALLRYE_METADATA
+                ? SmallRyeMetadata.batch(records.get(0).source().getChannel(), records)
+                : null;
         return Message.of(
                 isRaw ? payloads.toArray(byte[][]::new) : payloads,
-                metadata,
+                smallRyes == null ? metadata : metadata.with(smallRyes),
                 with -> all(records, record -> record.ack(with)),
                 (reason, with) -> all(records, record -> record.nack(reason, with)));
     }

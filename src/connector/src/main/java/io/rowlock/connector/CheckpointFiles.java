@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.RealDisk;
+import io.rowlock.ports.WorkerPool;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -31,6 +31,12 @@ final class CheckpointFiles implements CheckpointStore {
     }
 
     private static final int HEADER_BYTES = Long.BYTES + 1;
+
+    private static final System.Logger LOG = System.getLogger(CheckpointFiles.class.getName());
+
+    /** Daemon threads: those of Mutiny's default pool would delay the JVM's exit by a minute. */
+    private static final WorkerPool WORKERS = WorkerPool.unbounded(
+            "rowlock-checkpoint", failure -> LOG.log(System.Logger.Level.ERROR, "A checkpoint task failed", failure));
 
     private final Disk disk = new RealDisk();
     private final Path directory;
@@ -101,6 +107,6 @@ final class CheckpointFiles implements CheckpointStore {
                         throw new UncheckedIOException(e);
                     }
                 })
-                .runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
+                .runSubscriptionOn(WORKERS);
     }
 }

@@ -52,6 +52,7 @@ final class Checkpoints<S> implements CommitHandler {
                 .onFailure()
                 .retry()
                 .withBackOff(FIRST_PAUSE, LONGEST_PAUSE)
+                .withExecutor(Timers.SCHEDULER)
                 .indefinitely()
                 .invoke(found -> {
                     for (TopicPartition each : added) {

@@ -269,6 +269,7 @@ final class Commits implements RebalanceListener {
                 ? Uni.createFrom().voidItem()
                 : idle.ifNoItem()
                         .after(patience)
+                        .on(Timers.SCHEDULER)
                         .fail()
                         .emitOn(loop)
                         .onFailure()

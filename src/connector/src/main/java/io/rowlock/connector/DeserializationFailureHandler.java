@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says what a key or payload is that cannot be read. It is a bean with an {@code @Identifier}, which is the value of {@code
- * key-deserialization-failure-handler} or {@code value-deserialization-failure-handler}. Called by one thread at a time for each channel,
- * which is an event loop.
+ * key-deserialization-failure-handler} or {@code value-deserialization-failure-handler}. Called where the read failed: on the channel's serde thread for a
+ * deserializer of the application, otherwise on an event loop.
  */
 @FunctionalInterface
 public interface DeserializationFailureHandler<T> {

@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * Turns bytes into keys or payloads of a channel. {@code key.deserializer} and {@code value.deserializer} name the class, which has a
- * public constructor without arguments. Classes made for Kafka's interface of this name do as well.
+ * public constructor without arguments. Classes made for Kafka's interface of this name do as well. A deserializer that implements {@link AutoCloseable} is closed with its channel.
  */
 public interface Deserializer<T> {
 
@@ -12,7 +12,7 @@ public interface Deserializer<T> {
     default void configure(Map<String, String> attributes, boolean isKey) {}
 
     /**
-     * Called by one thread at a time, which is an event loop. What it throws is treated as a failure of the application to process the
+     * Called by the channel's serde thread, so it may block. What it throws is treated as a failure of the application to process the
      * record.
      *
      * @param bytes never those of a missing key or a tombstone

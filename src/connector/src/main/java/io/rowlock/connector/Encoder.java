@@ -1,34 +1,58 @@
 package io.rowlock.connector;
 
+import io.rowlock.client.RecordHeader;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How one channel writes keys or payloads; null stays null. */
+/** Serializes the keys or the payloads of one channel. */
 @FunctionalInterface
 interface Encoder {
 
-    /** @throws RuntimeException of any kind if the value cannot be written, since classes of the application may do this */
-    byte @Nullable [] encode(String topic, @Nullable Object value);
+    /** Quarkus' Jackson serializer. It is built in, because its library leaves with {@code quarkus-messaging-kafka}. */
+    String OBJECT_MAPPER = "io.quarkus.kafka.client.serialization.ObjectMapperSerializer";
+
+    /** Makes Quarkus' JSON serializers write null as a tombstone, and not as the text {@code null}. */
+    String NULL_AS_NULL = "json.serialize.null-as-null";
+
+    /**
+     * @param headers the record's headers, which a Kafka serializer may change
+     * @param value Kafka's serializers are called for null too, as by Kafka's producer
+     * @throws RuntimeException of any kind if the value cannot be written, since classes of the application may do this
+     */
+    byte @Nullable [] encode(String topic, List<RecordHeader> headers, @Nullable Object value);
+
+    /** The built-in form of {@link #OBJECT_MAPPER}. */
+    static Encoder objectMapper(GenericJson json, Map<String, String> attributes) {
+        boolean keepsNull = Boolean.parseBoolean(attributes.get(NULL_AS_NULL));
+        return (topic, headers, value) -> value == null && keepsNull ? null : json.write(value);
+    }
 
     /**
      * @param className null to go by the type of each value
      * @throws IllegalArgumentException if there is no such serializer
      */
     @SuppressWarnings("unchecked")
-    static Encoder of(@Nullable String className, boolean isKey, Map<String, String> attributes) {
+    static Encoder of(@Nullable String className, boolean isKey, Map<String, String> attributes, SerdeWorker worker) {
         if (className == null) {
-            return (topic, value) -> value == null ? null : ByType.write(value);
+            return (topic, headers, value) -> value == null ? null : ByType.write(value);
         }
-        BasicFormat<?> format = BasicFormat.named(className, "Serializer");
+        String name = className.strip();
+        BasicFormat<?> format = BasicFormat.named(name, "Serializer");
         if (format != null) {
-            return (topic, value) -> value == null ? null : format.write(value);
+            BasicFormat<?> configured = format.configured(isKey, "serializer", attributes);
+            return (topic, headers, value) -> value == null ? null : configured.write(value);
         }
-        Object instance = UserClass.instantiate(className);
+        Object instance = worker.instantiate(name);
         if (instance instanceof Serializer<?> serializer) {
             serializer.configure(attributes, isKey);
-            return (topic, value) -> value == null ? null : ((Serializer<Object>) serializer).serialize(topic, value);
+            return (topic, headers, value) ->
+                    value == null ? null : ((Serializer<Object>) serializer).serialize(topic, value);
         }
-        UserClass kafkas = UserClass.forKafka(instance, "Serializer", "serialize", Object.class, attributes, isKey);
-        return (topic, value) -> value == null ? null : (byte[]) kafkas.call(topic, value);
+        Encoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaTypes.encoder(instance, isKey, attributes) : null;
+        if (kafkas == null) {
+            throw UserClass.wrongType(instance, "Serializer");
+        }
+        return kafkas;
     }
 }

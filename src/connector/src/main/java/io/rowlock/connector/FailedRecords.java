@@ -74,7 +74,11 @@ final class FailedRecords {
 
     /** What a header says; null if there is none. */
     static @Nullable String text(IncomingRecord record, String name) {
-        for (RecordHeader header : record.headers()) {
+        return text(record.headers(), name);
+    }
+
+    static @Nullable String text(List<RecordHeader> headers, String name) {
+        for (RecordHeader header : headers) {
             byte[] value = header.value();
             if (value != null && header.name().equals(name)) {
                 return new String(value, UTF_8);
@@ -95,8 +99,7 @@ final class FailedRecords {
      * @param metadata what the application said with the nack: {@link OutgoingKafkaRecordMetadata} goes before all else
      */
     Uni<Void> write(IncomingRecord record, String topic, List<RecordHeader> headers, Metadata metadata) {
-        OutgoingKafkaRecordMetadata<?> wanted =
-                metadata.get(OutgoingKafkaRecordMetadata.class).orElse(null);
+        OutgoingKafkaRecordMetadata<?> wanted = ForeignTypes.outgoing(metadata);
         String target = wanted == null || wanted.getTopic() == null ? topic : wanted.getTopic();
         LOG.log(System.Logger.Level.WARNING, "{0} was not processed, and goes to {1}", record, target);
         return topics.partitions(target, record.topic())

@@ -5,19 +5,33 @@ import io.vertx.core.json.jackson.DatabindCodec;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON as types with arguments, such as {@code List<Order>}, for which Vert.x has no method: by the application's own {@link
- * ObjectMapper}, or that of Vert.x. Thread-safe.
+ * JSON through the application's own {@link ObjectMapper}, or else that of Vert.x. Unlike Vert.x's methods, it reads types with arguments,
+ * such as {@code List<Order>}, and keeps Jackson's format for {@code byte[]}. Thread-safe.
  */
 final class GenericJson {
 
     private final ObjectMapper mapper;
 
     GenericJson(BeanManager beans) {
-        mapper = beans.createInstance().select(ObjectMapper.class).stream()
+        this(beans.createInstance().select(ObjectMapper.class).stream()
                 .findFirst()
-                .orElseGet(DatabindCodec::mapper);
+                .orElseGet(DatabindCodec::mapper));
+    }
+
+    GenericJson(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    /** @throws SerializationException if Jackson cannot write the value */
+    byte[] write(@Nullable Object value) {
+        try {
+            return mapper.writeValueAsBytes(value);
+        } catch (IOException e) {
+            throw new SerializationException("cannot write the value as JSON: " + e.getMessage(), e);
+        }
     }
 
     /** @throws SerializationException if the bytes are something else */

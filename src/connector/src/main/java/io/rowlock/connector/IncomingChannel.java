@@ -10,13 +10,13 @@ import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,12 +32,16 @@ final class IncomingChannel {
     /** What closing takes beyond waiting for messages in process: the last commit, and leaving the group. */
     private static final Duration FAREWELL = Duration.ofSeconds(10);
 
+    /** How long closing waits for a deserializer before it interrupts it. The records are not delivered any more. */
+    private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
+
     private final RowlockIncomingConfiguration config;
     private final Map<String, String> attributes;
     private final ApplicationBeans beans;
     private final String name;
     private final Duration patience;
     private final Duration slowAfter;
+    private final SerdeWorker worker;
     private final RowlockClient client;
     private final FailureStrategy failures;
     private final Intake.Shared shared;
@@ -57,24 +61,27 @@ final class IncomingChannel {
             RowlockIncomingConfiguration config,
             Map<String, String> attributes,
             OpenTelemetry telemetry,
-            ApplicationBeans beans) {
+            ApplicationBeans beans,
+            boolean addsSmallRyeMetadata) {
         this.config = config;
         this.attributes = attributes;
         this.beans = beans;
         name = config.getChannel();
         patience = Duration.ofMillis(config.getRevokeTimeout());
         slowAfter = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
-        RecordDecoder decoder = new RecordDecoder(config, attributes, beans);
+        worker = new SerdeWorker(name);
+        RecordDecoder decoder = new RecordDecoder(config, attributes, beans, worker);
         client = RowlockClient.create(vertx, ClientSettings.client(config));
         client.connect();
         health = new ChannelHealth(config, client);
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
         failures = FailureStrategy.of(config, attributes, client, beans);
-        String group = group();
+        String group = configuredGroup(config).orElseGet(this::newGroup);
         shared = new Intake.Shared(
                 name,
                 group,
                 decoder,
+                addsSmallRyeMetadata,
                 new Tracing(
                         config.getTracingEnabled() ? telemetry : OpenTelemetry.noop(), ClientSettings.clientId(config)),
                 new Handlers(vertx),
@@ -93,10 +100,10 @@ final class IncomingChannel {
                             Subscription.topics(List.of(topic)),
                             RebalanceListener.NONE));
         }
-        int interval = config.getAutoCommitIntervalMs();
-        rounds = Infrastructure.getDefaultWorkerPool()
-                .scheduleWithFixedDelay(
-                        () -> client.eventLoop().execute(this::lookAfter), interval, interval, TimeUnit.MILLISECONDS);
+        // Kafka accepts 0, a scheduler does not.
+        int interval = config.getAutoCommitIntervalMs() == 0 ? 1 : config.getAutoCommitIntervalMs();
+        rounds = Timers.SCHEDULER.scheduleWithFixedDelay(
+                () -> client.eventLoop().execute(this::lookAfter), interval, interval, TimeUnit.MILLISECONDS);
     }
 
     private Intake intake(String group, OffsetReset reset, Subscription subscription, RebalanceListener applications) {
@@ -113,10 +120,9 @@ final class IncomingChannel {
         return new Intake(shared, commits, client.consumer(settings, subscription, listener));
     }
 
-    private String group() {
+    static Optional<String> configuredGroup(RowlockIncomingConfiguration config) {
         return config.getGroupId()
-                .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class))
-                .orElseGet(this::newGroup);
+                .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class));
     }
 
     private String newGroup() {
@@ -217,6 +223,8 @@ final class IncomingChannel {
                 .invoke(this::logFailure)
                 .onItemOrFailure()
                 .transformToUni((done, failure) -> failures.close())
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> worker.close(SERDE_CLOSE_LIMIT))
                 .onItemOrFailure()
                 .transformToUni((done, failure) -> client.close());
     }

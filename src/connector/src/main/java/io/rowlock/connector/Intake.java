@@ -3,6 +3,7 @@ package io.rowlock.connector;
 import io.rowlock.client.Consumer;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.RecordDecoder.Decoded;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.TracingMetadata;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
@@ -24,6 +26,7 @@ final class Intake {
             String channel,
             String group,
             RecordDecoder decoder,
+            boolean addsSmallRyeMetadata,
             Tracing tracing,
             Handlers handlers,
             FailureStrategy failures,
@@ -32,10 +35,13 @@ final class Intake {
             java.util.function.Consumer<Throwable> end) {}
 
     /** Records that were there together, with what was known of their partitions then. */
-    private record Batch(List<IncomingRecord> records, Map<TopicPartition, PartitionProgress> partitions) {}
+    private record Batch(
+            List<IncomingRecord> records,
+            Map<TopicPartition, PartitionProgress> partitions,
+            Function<IncomingRecord, Decoded> decoder) {}
 
     /** A record that is this consumer's to give to the application, and what comes of that. */
-    private record Turn(IncomingRecord record, Delivery delivery) {}
+    private record Turn(IncomingRecord record, Delivery delivery, Function<IncomingRecord, Decoded> decoder) {}
 
     /** Makes a message when the application asks for the next one: until then its partition may go to somebody else. Null for none. */
     interface Offer extends Supplier<Uni<? extends @Nullable Message<?>>> {}
@@ -54,7 +60,7 @@ final class Intake {
     Multi<Offer> messages(int recordsMax) {
         Ordering ordering = shared.ordering();
         return ordering == null
-                ? oneByOne(batches(recordsMax))
+                ? oneByOne(decoded(batches(recordsMax)))
                 : inLanes(ordering, recordsMax)
                         .map(message -> () -> Uni.createFrom().item(message));
     }
@@ -66,7 +72,7 @@ final class Intake {
                 ordering.lanesMax(),
                 2 * recordsMax,
                 shared.handlers());
-        return lanes.of(batches(recordsMax).map(this::waiting));
+        return lanes.of(decoded(batches(recordsMax)).map(this::waiting));
     }
 
     /** They are noted in the order of their offsets, in which their turns need not come. */
@@ -84,7 +90,7 @@ final class Intake {
 
     /** As {@link #messages}, with all records that are there in one. */
     Multi<Offer> lists(int recordsMax) {
-        return batches(recordsMax).map(this::list);
+        return decoded(batches(recordsMax)).map(this::list);
     }
 
     private Offer list(Batch batch) {
@@ -108,9 +114,15 @@ final class Intake {
         Multi<Batch> single = batches(1).onItem().transformToUniAndConcatenate(batch -> {
             Duration rest = commits.untilOld(batch.records().get(0).timestampMillis(), age);
             Uni<Batch> now = Uni.createFrom().item(batch);
-            return rest.isZero() ? now : now.onItem().delayIt().by(rest).emitOn(shared.handlers());
+            return rest.isZero()
+                    ? now
+                    : now.onItem()
+                            .delayIt()
+                            .onExecutor(Timers.SCHEDULER)
+                            .by(rest)
+                            .emitOn(shared.handlers());
         });
-        return inLists ? single.map(this::list) : oneByOne(single);
+        return inLists ? decoded(single).map(this::list) : oneByOne(decoded(single));
     }
 
     private Multi<Offer> oneByOne(Multi<Batch> batches) {
@@ -122,12 +134,26 @@ final class Intake {
     private Multi<Batch> batches(int recordsMax) {
         return consumer.batches(recordsMax)
                 // On the client's event loop, where partitions come and go.
-                .map(records -> new Batch(records, commits.partitions()))
+                .map(records -> new Batch(records, commits.partitions(), shared.decoder()::decode))
                 .onItem()
                 .transformToUniAndConcatenate(
                         batch -> Uni.createFrom().item(batch).emitOn(shared.handlers()))
                 .onFailure()
                 .invoke(shared.end());
+    }
+
+    /** Runs deserializers that may block ahead of the messages, for one batch at a time and only on demand. */
+    private Multi<Batch> decoded(Multi<Batch> batches) {
+        if (!shared.decoder().mayBlock()) {
+            return batches;
+        }
+        return batches.onItem()
+                .transformToUniAndConcatenate(batch -> shared.decoder()
+                        .decodeOnWorker(batch.records())
+                        .map(results -> new Batch(batch.records(), batch.partitions(), results))
+                        .onFailure()
+                        .invoke(shared.end())
+                        .emitOn(shared.handlers()));
     }
 
     private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(IncomingRecord record, Batch batch) {
@@ -147,7 +173,7 @@ final class Intake {
             delivery.done();
             return null;
         }
-        return new Turn(record, delivery);
+        return new Turn(record, delivery, batch.decoder());
     }
 
     /**
@@ -164,7 +190,7 @@ final class Intake {
         }
         shared.metrics().begun();
         try {
-            return Uni.createFrom().item(message(turn.record(), delivery, over));
+            return Uni.createFrom().item(newMessage(turn, over));
         } catch (RuntimeException e) {
             // It cannot be read, or the application's commit strategy has no metadata for it.
             // The next one comes when this is over: a topic full of such records must not fill a buffer with dead
@@ -177,18 +203,24 @@ final class Intake {
         }
     }
 
-    private IncomingKafkaRecord<Object, Object> message(IncomingRecord record, Delivery delivery, Runnable over) {
+    private IncomingKafkaRecord<Object, Object> newMessage(Turn turn, Runnable over) {
+        IncomingRecord record = turn.record();
+        Delivery delivery = turn.delivery();
         // First of all, since it is to hear of what cannot be read as well.
         List<Object> applications = commits.metadata(record);
         RecordDecoder decoder = shared.decoder();
-        IncomingRecord open = decoder.open(record);
-        Object key = decoder.key(open);
-        Object value = decoder.value(open);
+        Decoded decoded = turn.decoder().apply(record);
+        IncomingRecord open = decoded.record();
+        Object key = decoded.key();
+        Object value = decoded.value();
         IncomingKafkaRecordMetadata<Object, Object> source =
                 new IncomingKafkaRecordMetadata<>(open, shared.channel(), decoder, key, value);
         List<Object> metadata =
                 new ArrayList<>(List.of(source, shared.handlers().newContext()));
         metadata.addAll(applications);
+        if (ForeignTypes.HAS_SMALLRYE_METADATA && shared.addsSmallRyeMetadata()) {
+            metadata.add(SmallRyeMetadata.incoming(source));
+        }
         TracingMetadata trace = shared.tracing().received(record, shared.group());
         if (trace != null) {
             metadata.add(trace);

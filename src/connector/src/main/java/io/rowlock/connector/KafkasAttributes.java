@@ -1,10 +1,17 @@
 package io.rowlock.connector;
 
+import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.INCOMING;
+import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.INCOMING_AND_OUTGOING;
+import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.OUTGOING;
+
+import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Attributes that SmallRye's connector for Kafka has, or Kafka's clients, and this one has not. */
 final class KafkasAttributes {
@@ -25,6 +32,7 @@ final class KafkasAttributes {
                 "retries enable.idempotence");
         note("batches grow with what waits, without a pause", "linger.ms batch.size buffer.memory.allocation.strategy");
         note("one request for each partition is under way", "max.in.flight.requests.per.connection");
+        note("the keys of replies are not read", "reply.key.deserializer");
         note("nothing blocks", "max.block.ms");
         note(
                 "messages are acknowledged when their records are written, and others do not wait for that",
@@ -55,40 +63,50 @@ final class KafkasAttributes {
     }
 
     /**
-     * What changes what an application gets, and is not there yet. A name that ends in {@code *} stands for all that begin so.
+     * An attribute of a feature that this connector lacks. A name that ends in {@code *} stands for all that begin so.
      *
      * @param harmless the value that asks for nothing
+     * @param isEssential whether running without the feature would be unsafe or wrong
      */
-    private record Missing(String name, String harmless, String advice) {
+    record Missing(String name, Direction direction, String harmless, boolean isEssential, String advice) {
 
-        boolean covers(String attribute) {
+        private boolean covers(String attribute) {
             return name.endsWith("*")
                     ? attribute.startsWith(name.substring(0, name.length() - 1))
                     : attribute.equals(name);
         }
+
+        boolean appliesTo(Direction channel) {
+            return direction == INCOMING_AND_OUTGOING || direction == channel;
+        }
     }
 
     private static final List<Missing> MISSING = List.of(
-            new Missing("kafka-configuration", "", "; mp.messaging.connector.rowlock.* sets what all channels share"),
-            new Missing("interceptor*", "", ""),
-            new Missing("partitions", "1", "; concurrency=<n> reads with several consumers"),
-            new Missing("requests", "128", ""),
-            new Missing("throttled.ordered*", "", "; it has ordered and ordered.max-concurrency"),
-            new Missing("health-topic-verification-*", "false", ""),
-            new Missing("health-readiness-t*", "false", ""),
-            new Missing("pooled-producer*", "false", ""),
-            new Missing("share-group*", "false", ""),
-            new Missing("share.*", "", ""),
-            new Missing("group.remote.assignor", "", ""),
-            new Missing("config.providers*", "", ""),
-            new Missing("group.protocol", "classic", ""),
-            new Missing("reply.*", "", ""),
-            new Missing("transactional.id", "", ""),
-            new Missing("security.protocol", "PLAINTEXT", ""),
-            new Missing("security.providers", "", ""),
-            new Missing("sasl.*", "", ""),
-            new Missing("ssl.*", "", ""),
-            new Missing("partitioner.class", "", ""));
+            new Missing("interceptor*", INCOMING_AND_OUTGOING, "", false, ""),
+            new Missing("partitions", INCOMING, "1", false, "; concurrency=<n> reads with several consumers"),
+            new Missing("requests", INCOMING, "128", false, ""),
+            new Missing("throttled.ordered*", INCOMING, "", true, "; it has ordered and ordered.max-concurrency"),
+            new Missing("health-topic-verification-*", INCOMING_AND_OUTGOING, "false", false, ""),
+            new Missing("health-readiness-t*", INCOMING_AND_OUTGOING, "false", false, ""),
+            new Missing("pooled-producer*", OUTGOING, "false", false, ""),
+            new Missing("share-group*", INCOMING, "false", true, ""),
+            new Missing("share.*", INCOMING, "", false, ""),
+            new Missing("group.remote.assignor", INCOMING, "", false, ""),
+            new Missing("config.providers*", INCOMING_AND_OUTGOING, "", false, ""),
+            new Missing("group.protocol", INCOMING, "classic", false, ""),
+            new Missing("reply.*", OUTGOING, "", false, ""),
+            new Missing("transactional.id", OUTGOING, "", true, ""),
+            new Missing(
+                    "security.protocol",
+                    INCOMING_AND_OUTGOING,
+                    "PLAINTEXT",
+                    true,
+                    "; set security.protocol=PLAINTEXT on the channel to connect without TLS and SASL"),
+            new Missing("security.providers", INCOMING_AND_OUTGOING, "", false, ""),
+            new Missing("sasl.*", INCOMING_AND_OUTGOING, "", false, ""),
+            new Missing("ssl.*", INCOMING_AND_OUTGOING, "", false, ""),
+            new Missing("tls-configuration-name", INCOMING_AND_OUTGOING, "", false, ""),
+            new Missing("partitioner.class", OUTGOING, "", true, ""));
 
     private KafkasAttributes() {}
 
@@ -101,11 +119,26 @@ final class KafkasAttributes {
         return WITHOUT_EFFECT.containsKey(name) || MISSING.stream().anyMatch(each -> each.covers(name));
     }
 
-    /** What to say of an attribute that asks for something that is not there; empty if it asks for nothing. */
-    static Optional<String> refusal(String name, String value) {
+    /** The known names, without those that only a prefix covers. */
+    static Set<String> names() {
+        Set<String> names = new HashSet<>(WITHOUT_EFFECT.keySet());
+        MISSING.stream().map(Missing::name).filter(name -> !name.endsWith("*")).forEach(names::add);
+        return names;
+    }
+
+    /** The unsupported feature that an attribute asks for; empty if it asks for nothing. */
+    static Optional<Missing> missing(String name, String value) {
         return MISSING.stream()
                 .filter(each -> each.covers(name) && !each.harmless().equalsIgnoreCase(value.strip()))
-                .findFirst()
-                .map(each -> "this connector does not have " + name + " yet" + each.advice());
+                .findFirst();
+    }
+
+    /** Whether this is a value of Kafka's that the connector lacks, and that its default replaces without risk to records. */
+    static boolean hasSafeDefault(String name, String value) {
+        return switch (name) {
+            case "acks" -> value.equals("0");
+            case "partition.assignment.strategy" -> value.matches(".*\\b(RoundRobin|Sticky)Assignor.*");
+            default -> false;
+        };
     }
 }

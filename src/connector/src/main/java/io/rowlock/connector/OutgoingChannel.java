@@ -34,6 +34,7 @@ final class OutgoingChannel {
     private final String name;
     private final RowlockClient client;
     private final Producer producer;
+    private final SerdeWorker worker;
     private final RecordEncoder encoder;
     private final Tracing tracing;
     private final ChannelMetrics metrics;
@@ -52,7 +53,8 @@ final class OutgoingChannel {
         tracing = new Tracing(
                 config.getTracingEnabled() ? telemetry : OpenTelemetry.noop(), ClientSettings.clientId(config));
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
-        encoder = new RecordEncoder(config, attributes, beans);
+        worker = new SerdeWorker(name);
+        encoder = new RecordEncoder(config, attributes, beans, worker);
         closeLimit = Duration.ofMillis(config.getCloseTimeout());
         client = RowlockClient.create(vertx, ClientSettings.client(config));
         client.connect();
@@ -69,13 +71,20 @@ final class OutgoingChannel {
 
     /** Never fails: what comes of a message is told to the message. */
     private Uni<Void> send(Message<?> message) {
+        Context caller = Context.current();
+        // The worker also hands each record to the producer, which keeps their order. max-inflight-messages bounds its
+        // queue.
+        return worker.run(() -> write(message, caller));
+    }
+
+    private Uni<Void> write(Message<?> message, Context caller) {
         OutgoingRecord record;
         try {
             record = encoder.encode(message);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             return nack(message, e);
         }
-        Context trace = tracing.begin(message, record);
+        Context trace = tracing.begin(message, record, caller);
         long begin = metrics.now();
         Uni<SentRecord> sending = producer.send(tracing.marked(record, trace))
                 .onTermination()
@@ -99,7 +108,7 @@ final class OutgoingChannel {
     private Uni<Void> nack(Message<?> message, Throwable why) {
         logFailure("a message was not written", why);
         // Where this record was to go is not where the one belongs that the message comes from.
-        return tell(message, () -> message.nack(why, message.getMetadata().without(OutgoingKafkaRecordMetadata.class)));
+        return tell(message, () -> message.nack(why, ForeignTypes.withoutOutgoing(message.getMetadata())));
     }
 
     private Uni<Void> tell(Message<?> message, Supplier<CompletionStage<Void>> outcome) {
@@ -117,7 +126,10 @@ final class OutgoingChannel {
     /** Takes no more messages; completes when those under way are written or their time is over. */
     Uni<Void> close() {
         sender.cancel();
-        return producer.close(closeLimit).onItemOrFailure().transformToUni((done, failure) -> client.close());
+        return worker.close(closeLimit)
+                .chain(() -> producer.close(closeLimit))
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> client.close());
     }
 
     ChannelHealth health() {

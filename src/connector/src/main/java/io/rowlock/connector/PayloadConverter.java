@@ -45,7 +45,7 @@ public class PayloadConverter implements MessageConverter {
         if (isKeyed(in, target)) {
             return true;
         }
-        if (isBatch(in) && RecordReader.raw(target) == ConsumerRecords.class) {
+        if (isBatch(in) && (RecordReader.raw(target) == ConsumerRecords.class || isKafkaRecords(target))) {
             return true;
         }
         Class<?> type = RecordReader.raw(isBatch(in) ? RecordReader.argument(target, 0) : target);
@@ -77,6 +77,9 @@ public class PayloadConverter implements MessageConverter {
         if (!isBatch(in)) {
             return in.withPayload(records.read(sources(in).get(0), wanted));
         }
+        if (ForeignTypes.HAS_KAFKA && isKafkaRecords(wanted)) {
+            return in.withPayload(records.kafkaRecords(sources(in), wanted));
+        }
         if (RecordReader.raw(wanted) == ConsumerRecords.class) {
             return in.withPayload(new ConsumerRecords<>(sources(in).stream()
                     .<ConsumerRecord<Object, Object>>map(source ->
@@ -86,6 +89,10 @@ public class PayloadConverter implements MessageConverter {
         List<@Nullable Object> payloads = new ArrayList<>();
         sources(in).forEach(source -> payloads.add(records.read(source, RecordReader.argument(wanted, 0))));
         return in.withPayload(payloads);
+    }
+
+    private static boolean isKafkaRecords(Type type) {
+        return ForeignTypes.is(RecordReader.raw(type), ForeignTypes.CONSUMER_RECORDS);
     }
 
     private static boolean isKeyed(Message<?> in, Type target) {

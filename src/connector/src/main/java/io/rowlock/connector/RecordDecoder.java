@@ -1,9 +1,16 @@
 package io.rowlock.connector;
 
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RecordHeader;
+import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordDecoder {
 
+    /** A record, with a structured Cloud Event unwrapped and the headers as its deserializers left them, and its key and payload. */
+    record Decoded(
+            IncomingRecord record,
+            @Nullable Object key,
+            @Nullable Object value) {}
+
+    private final SerdeWorker worker;
     private final @Nullable Decoder keys;
     private final @Nullable Decoder values;
     private final @Nullable DeserializationFailureHandler<?> keyFailures;
@@ -19,12 +33,17 @@ final class RecordDecoder {
     private final boolean failsOnUnreadable;
     private final boolean readsEvents;
 
-    RecordDecoder(RowlockIncomingConfiguration config, Map<String, String> attributes, ApplicationBeans beans) {
+    RecordDecoder(
+            RowlockIncomingConfiguration config,
+            Map<String, String> attributes,
+            ApplicationBeans beans,
+            SerdeWorker worker) {
+        this.worker = worker;
         keys = config.getKeyDeserializer()
-                .map(name -> Decoder.of(name, true, attributes))
+                .map(name -> Decoder.of(name, true, attributes, worker))
                 .orElse(null);
         values = config.getValueDeserializer()
-                .map(name -> Decoder.of(name, false, attributes))
+                .map(name -> Decoder.of(name, false, attributes, worker))
                 .orElse(null);
         keyFailures = beans.deserializationFailures(attributes.get("key-deserialization-failure-handler"));
         valueFailures = beans.deserializationFailures(attributes.get("value-deserialization-failure-handler"));
@@ -34,39 +53,75 @@ final class RecordDecoder {
         readsEvents = config.getCloudEvents();
     }
 
-    /** @throws SerializationException if it cannot be read, and that is a failure */
-    @Nullable
-    Object key(IncomingRecord record) {
-        return keys == null ? keyAs(record, String.class) : read(keys, record, true);
+    /** Whether the channel has deserializers of the application, which need {@link #decodeOnWorker}. */
+    boolean mayBlock() {
+        return worker.isNeeded();
     }
 
-    /** @throws SerializationException if it cannot be read, and that is a failure */
-    @Nullable
-    Object value(IncomingRecord record) {
-        return values == null ? record.value() : read(values, record, false);
+    /**
+     * Decodes records on the channel's worker thread, and completes there. Never fails: the returned function has the result of {@link
+     * #decode} for each record, or throws its exception. Never completes if the channel closes meanwhile.
+     */
+    Uni<Function<IncomingRecord, Decoded>> decodeOnWorker(List<IncomingRecord> records) {
+        return worker.run(() -> {
+            IdentityHashMap<IncomingRecord, Supplier<Decoded>> results = new IdentityHashMap<>();
+            for (IncomingRecord record : records) {
+                if (worker.isClosed()) {
+                    return Uni.createFrom().nothing();
+                }
+                results.put(record, attempt(record));
+            }
+            Function<IncomingRecord, Decoded> lookup =
+                    record -> Objects.requireNonNull(results.get(record)).get();
+            return Uni.createFrom().item(lookup);
+        });
     }
 
-    /** The record as the rest of this class is to see it, with the payload alone for its value. */
-    IncomingRecord open(IncomingRecord record) {
-        return readsEvents && !record.headers().isEmpty() ? StructuredEvents.read(record) : record;
+    private Supplier<Decoded> attempt(IncomingRecord record) {
+        try {
+            Decoded decoded = decode(record);
+            return () -> decoded;
+        } catch (RuntimeException | LinkageError e) {
+            return () -> {
+                throw failure(e);
+            };
+        }
+    }
+
+    private static SerializationException failure(Throwable cause) {
+        return cause instanceof SerializationException known
+                ? known
+                : new SerializationException(cause.toString(), cause);
+    }
+
+    /** @throws SerializationException if key or payload cannot be read, and that is a failure */
+    Decoded decode(IncomingRecord record) {
+        IncomingRecord open = readsEvents && !record.headers().isEmpty() ? StructuredEvents.read(record) : record;
+        List<RecordHeader> headers = mayBlock() ? new ArrayList<>(open.headers()) : open.headers();
+        Object key = keys == null ? keyAs(open, String.class) : read(keys, open, headers, true);
+        Object value = values == null ? open.value() : read(values, open, headers, false);
+        return new Decoded(mayBlock() ? open.with(open.value(), headers) : open, key, value);
     }
 
     /** What a record says of itself as a Cloud Event; null if it is none, or nobody wants to know. */
     @Nullable
     IncomingCloudEventMetadata<Object> event(IncomingRecord record, @Nullable Object key, @Nullable Object value) {
-        return readsEvents ? CloudEvents.read(record, key, value) : null;
+        IncomingCloudEventMetadata<Object> event = readsEvents ? CloudEvents.read(record, key, value) : null;
+        return event != null && ForeignTypes.HAS_SMALLRYE_KAFKA ? SmallRyeRecords.event(event) : event;
     }
 
-    /** The key as a method wants it, if no deserializer says something else. */
+    /** The key as a method wants it. Only for channels without a key deserializer. */
     @Nullable
     Object keyAs(IncomingRecord record, Class<?> type) {
-        return read(keys == null ? (topic, key) -> key == null ? null : ByType.read(key, type) : keys, record, true);
+        return read(
+                (topic, headers, key) -> key == null ? null : ByType.read(key, type), record, record.headers(), true);
     }
 
     /** The payload as a method wants it, which {@code reader} knows. */
     @Nullable
     Object valueAs(IncomingRecord record, Function<byte[], Object> reader) {
-        return read((topic, value) -> value == null ? null : reader.apply(value), record, false);
+        return read(
+                (topic, headers, value) -> value == null ? null : reader.apply(value), record, record.headers(), false);
     }
 
     /** Whether payloads are as they come, and to be read as somebody wants them. */
@@ -79,12 +134,12 @@ final class RecordDecoder {
         return keys == null;
     }
 
-    private @Nullable Object read(Decoder decoder, IncomingRecord record, boolean isKey) {
+    private @Nullable Object read(Decoder decoder, IncomingRecord record, List<RecordHeader> headers, boolean isKey) {
         byte[] bytes = isKey ? record.key() : record.value();
         DeserializationFailureHandler<?> handler = isKey ? keyFailures : valueFailures;
         try {
             try {
-                return decoder.decode(record.topic(), bytes);
+                return decoder.decode(record.topic(), headers, bytes);
             } catch (RuntimeException e) {
                 if (handler == null) {
                     throw e;
@@ -93,7 +148,7 @@ final class RecordDecoder {
             }
         } catch (RuntimeException e) {
             if (failsOnUnreadable) {
-                throw e instanceof SerializationException known ? known : new SerializationException(e.toString(), e);
+                throw failure(e);
             }
             return null;
         }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -28,10 +27,16 @@ final class RecordEncoder {
     private final boolean propagatesKey;
     private final Set<String> propagatedHeaders;
     private final CloudEvents events;
+    private final SerdeWorker worker;
     private final Encoder keys;
     private final Encoder values;
 
-    RecordEncoder(RowlockOutgoingConfiguration config, Map<String, String> attributes, ApplicationBeans beans) {
+    RecordEncoder(
+            RowlockOutgoingConfiguration config,
+            Map<String, String> attributes,
+            ApplicationBeans beans,
+            SerdeWorker worker) {
+        this.worker = worker;
         topic = config.getTopic().orElseGet(config::getChannel);
         key = config.getKey().orElse(null);
         partition = config.getPartition();
@@ -45,107 +50,106 @@ final class RecordEncoder {
         values = encoder(config.getValueSerializer().orElse(null), false, attributes, beans);
     }
 
-    private static Encoder encoder(
+    private Encoder encoder(
             @Nullable String className, boolean isKey, Map<String, String> attributes, ApplicationBeans beans) {
-        Encoder encoder = Encoder.of(className, isKey, attributes);
+        Encoder encoder = className != null && className.strip().equals(Encoder.OBJECT_MAPPER)
+                ? Encoder.objectMapper(beans.json(), attributes)
+                : Encoder.of(className, isKey, attributes, worker);
         SerializationFailureHandler<Object> handler = beans.serializationFailures(
                 attributes.get((isKey ? "key" : "value") + "-serialization-failure-handler"));
         return handler == null
                 ? encoder
-                : (topic, value) -> {
+                : (topic, headers, value) -> {
                     try {
-                        return encoder.encode(topic, value);
+                        return encoder.encode(topic, headers, value);
                     } catch (RuntimeException e) {
-                        // Nothing to be written cannot fail.
-                        return handler.handle(topic, isKey, Objects.requireNonNull(value), e);
+                        if (value == null) {
+                            // A handler is never called with null.
+                            throw e;
+                        }
+                        return handler.handle(topic, isKey, value, e);
                     }
                 };
     }
 
-    /** @throws RuntimeException of any kind if key or payload cannot be written */
+    /**
+     * Called by the channel's {@link SerdeWorker}.
+     *
+     * @throws RuntimeException of any kind if key or payload cannot be written
+     */
     OutgoingRecord encode(Message<?> message) {
-        return message.getPayload() instanceof ProducerRecord<?, ?> whole
-                ? encode(whole, message)
-                : encodePayload(message);
+        worker.checkOpen();
+        Object payload = ForeignTypes.payload(message);
+        OutgoingKafkaRecordMetadata<?> wanted = ForeignTypes.outgoing(message.getMetadata());
+        return payload instanceof ProducerRecord<?, ?> whole
+                ? encode(whole, wanted)
+                : encodePayload(message, payload, wanted);
     }
 
-    private OutgoingRecord encode(ProducerRecord<?, ?> whole, Message<?> message) {
+    private OutgoingRecord encode(ProducerRecord<?, ?> whole, @Nullable OutgoingKafkaRecordMetadata<?> wanted) {
         List<RecordHeader> headers = new ArrayList<>(whole.headers());
-        OutgoingKafkaRecordMetadata<?> wanted =
-                message.getMetadata(OutgoingKafkaRecordMetadata.class).orElse(null);
         if (wanted != null) {
             // Among them are those by which a request is answered.
             headers.addAll(wanted.getHeaders());
         }
-        return new OutgoingRecord(
-                whole.topic(),
-                whole.partition(),
-                whole.timestamp(),
-                keys.encode(whole.topic(), whole.key()),
-                values.encode(whole.topic(), whole.value()),
-                headers);
+        byte[] keyBytes = keys.encode(whole.topic(), headers, whole.key());
+        byte[] value = values.encode(whole.topic(), headers, whole.value());
+        return new OutgoingRecord(whole.topic(), whole.partition(), whole.timestamp(), keyBytes, value, headers);
     }
 
-    private OutgoingRecord encodePayload(Message<?> message) {
-        OutgoingKafkaRecordMetadata<?> wanted =
-                message.getMetadata(OutgoingKafkaRecordMetadata.class).orElse(null);
-        IncomingKafkaRecordMetadata<?, ?> source =
-                message.getMetadata(IncomingKafkaRecordMetadata.class).orElse(null);
+    private OutgoingRecord encodePayload(
+            Message<?> message, @Nullable Object payload, @Nullable OutgoingKafkaRecordMetadata<?> wanted) {
+        UpstreamRecord source = UpstreamRecord.of(message);
         OutgoingCloudEventMetadata<?> event =
                 message.getMetadata(OutgoingCloudEventMetadata.class).orElse(null);
-        @Nullable Object payload = message.getPayload();
         String target = wanted != null && wanted.getTopic() != null ? wanted.getTopic() : topic;
         int place = wanted != null && wanted.getPartition() >= 0 ? wanted.getPartition() : partition;
         Instant time = wanted == null ? null : wanted.getTimestamp();
         List<RecordHeader> headers = headers(wanted, source);
-        IncomingRecord question = question(wanted, source);
+        UpstreamRecord question = question(wanted, source);
         if (question != null) {
-            target = String.valueOf(Replies.topic(question));
-            place = Replies.partition(question);
+            target = String.valueOf(Replies.topic(question.headers()));
+            place = Replies.partition(question.headers());
             question.headers().stream()
                     .filter(header -> header.name().equals(Replies.ID))
                     .forEach(headers::add);
         }
-        Object recordKey = key(wanted, payload, event, source);
-        byte[] value = values.encode(target, payload instanceof Record<?, ?> pair ? pair.value() : payload);
         List<RecordHeader> eventHeaders = events.headers(event, time);
-        if (events.isStructured() && !eventHeaders.isEmpty()) {
-            value = StructuredEvents.write(eventHeaders, value);
-            headers.add(StructuredEvents.header());
-        } else {
+        boolean isStructured = events.isStructured() && !eventHeaders.isEmpty();
+        if (!isStructured) {
             headers.addAll(eventHeaders);
         }
+        // As in Kafka's producer, the key comes first, and both serializers see and may change the headers.
+        Object recordKey = key(wanted, payload, event, source);
+        byte[] keyBytes =
+                recordKey instanceof IncomingRecord unread ? unread.key() : keys.encode(target, headers, recordKey);
+        byte[] value = values.encode(target, headers, payload instanceof Record<?, ?> pair ? pair.value() : payload);
+        if (isStructured) {
+            value = StructuredEvents.write(eventHeaders, value);
+            headers.add(StructuredEvents.header());
+        }
         return new OutgoingRecord(
-                target,
-                place < 0 ? null : place,
-                time == null ? null : time.toEpochMilli(),
-                recordKey instanceof IncomingRecord unread ? unread.key() : keys.encode(target, recordKey),
-                value,
-                headers);
+                target, place < 0 ? null : place, time == null ? null : time.toEpochMilli(), keyBytes, value, headers);
     }
 
     /** What the message answers, if that says where answers go and the message does not; null for what is no answer. */
-    private static @Nullable IncomingRecord question(
-            @Nullable OutgoingKafkaRecordMetadata<?> wanted, @Nullable IncomingKafkaRecordMetadata<?, ?> source) {
-        if (source == null || Replies.topic(source.source()) == null) {
+    private static @Nullable UpstreamRecord question(
+            @Nullable OutgoingKafkaRecordMetadata<?> wanted, @Nullable UpstreamRecord source) {
+        if (source == null || Replies.topic(source.headers()) == null) {
             return null;
         }
         boolean isElsewhere = wanted != null
                 && (wanted.getTopic() != null
                         || wanted.getHeaders().stream()
                                 .anyMatch(header -> header.name().equals(Replies.ID)));
-        return isElsewhere ? null : source.source();
+        return isElsewhere ? null : source;
     }
 
-    /**
-     * The record itself that the message comes from stands for its key if nobody has read that: it goes on as it came, since bytes that are
-     * no text would come out of one as others.
-     */
     private @Nullable Object key(
             @Nullable OutgoingKafkaRecordMetadata<?> wanted,
             @Nullable Object payload,
             @Nullable OutgoingCloudEventMetadata<?> event,
-            @Nullable IncomingKafkaRecordMetadata<?, ?> source) {
+            @Nullable UpstreamRecord source) {
         if (wanted != null && wanted.getKey() != null) {
             return wanted.getKey();
         }
@@ -155,17 +159,14 @@ final class RecordEncoder {
         if (event != null && event.getExtension(CloudEvents.KEY).isPresent()) {
             return event.getExtension(CloudEvents.KEY).get();
         }
-        if (!propagatesKey || source == null) {
-            return key;
-        }
-        return source.decoder().leavesKeys() ? source.source() : source.getKey();
+        return propagatesKey && source != null ? source.key() : key;
     }
 
     private List<RecordHeader> headers(
-            @Nullable OutgoingKafkaRecordMetadata<?> wanted, @Nullable IncomingKafkaRecordMetadata<?, ?> source) {
+            @Nullable OutgoingKafkaRecordMetadata<?> wanted, @Nullable UpstreamRecord source) {
         List<RecordHeader> headers = new ArrayList<>();
         if (source != null && !propagatedHeaders.isEmpty()) {
-            source.getHeaders().stream()
+            source.headers().stream()
                     .filter(header -> propagatedHeaders.contains(header.name()))
                     .forEach(headers::add);
         }

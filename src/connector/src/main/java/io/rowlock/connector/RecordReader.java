@@ -3,6 +3,8 @@ package io.rowlock.connector;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,13 @@ final class RecordReader {
 
     /** Whether methods may want this of any record, however its payload is read. */
     static boolean isRecord(@Nullable Class<?> type) {
-        return type == Record.class || type == ConsumerRecord.class;
+        return type == Record.class || type == ConsumerRecord.class || isForeignRecord(type);
+    }
+
+    /** Whether this is SmallRye's {@code Record} or Kafka's {@code ConsumerRecord}. */
+    static boolean isForeignRecord(@Nullable Class<?> type) {
+        return ForeignTypes.is(type, ForeignTypes.SMALLRYE_RECORD)
+                || ForeignTypes.is(type, ForeignTypes.CONSUMER_RECORD);
     }
 
     /** @throws SerializationException if the bytes are something else */
@@ -31,9 +39,29 @@ final class RecordReader {
         }
         Type keyType = argument(type, 0);
         Type valueType = argument(type, 1);
+        if (ForeignTypes.HAS_SMALLRYE_KAFKA && ForeignTypes.is(kind, ForeignTypes.SMALLRYE_RECORD)) {
+            return SmallRyeRecords.record(key(source, keyType), value(source, valueType));
+        }
+        if (ForeignTypes.HAS_KAFKA && ForeignTypes.is(kind, ForeignTypes.CONSUMER_RECORD)) {
+            return KafkaTypes.consumerRecord(source.source(), key(source, keyType), value(source, valueType));
+        }
         return kind == ConsumerRecord.class
                 ? whole(source, keyType, valueType)
                 : Record.of(key(source, keyType), value(source, valueType));
+    }
+
+    /**
+     * Kafka's {@code ConsumerRecords}, with the types that {@code type} has as arguments.
+     *
+     * @throws SerializationException if the bytes are something else
+     */
+    Object kafkaRecords(List<IncomingKafkaRecordMetadata<?, ?>> sources, Type type) {
+        List<Object> records = new ArrayList<>();
+        for (IncomingKafkaRecordMetadata<?, ?> source : sources) {
+            records.add(KafkaTypes.consumerRecord(
+                    source.source(), key(source, argument(type, 0)), value(source, argument(type, 1))));
+        }
+        return KafkaTypes.consumerRecords(records);
     }
 
     /**
@@ -57,7 +85,9 @@ final class RecordReader {
     @Nullable
     Object key(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
         Class<?> wanted = raw(type);
-        return wanted == null ? source.getKey() : source.decoder().keyAs(source.source(), wanted);
+        return wanted == null || !source.decoder().leavesKeys()
+                ? source.getKey()
+                : source.decoder().keyAs(source.source(), wanted);
     }
 
     /** @throws SerializationException if the bytes are something else */

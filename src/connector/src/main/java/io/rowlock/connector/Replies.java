@@ -105,6 +105,7 @@ final class Replies {
                 .onFailure(IllegalStateException.class)
                 .retry()
                 .withBackOff(FIRST_PAUSE)
+                .withExecutor(Timers.SCHEDULER)
                 .atMost(ATTEMPTS_MAX);
     }
 
@@ -141,9 +142,17 @@ final class Replies {
                 // The listening itself goes on, for later requests.
                 .ifNoItem()
                 .after(limit)
+                .on(Timers.SCHEDULER)
                 .failWith(TimeoutException::new)
                 .onItem()
-                .transformToMulti(ready -> answers(send).ifNoItem().after(limit).failWith(TimeoutException::new));
+                .transformToMulti(ready -> answers(send)
+                        .ifNoItem()
+                        .after(limit)
+                        .on(Timers.SCHEDULER)
+                        .failWith(TimeoutException::new))
+                // The application must not run on the timer's thread.
+                .onFailure()
+                .call(() -> Uni.createFrom().voidItem().emitOn(client.eventLoop()));
     }
 
     private Multi<IncomingRecord> answers(Function<List<RecordHeader>, Uni<Void>> send) {
@@ -167,14 +176,14 @@ final class Replies {
         return headers;
     }
 
-    /** Where an answer to that record is to go; null if it asks for none. */
-    static @Nullable String topic(IncomingRecord request) {
+    /** Where an answer to a record with these headers is to go; null if it asks for none. */
+    static @Nullable String topic(List<RecordHeader> request) {
         return FailedRecords.text(request, TOPIC);
     }
 
     /** The same for the partition; -1 for any. */
-    static int partition(IncomingRecord request) {
-        for (RecordHeader header : request.headers()) {
+    static int partition(List<RecordHeader> request) {
+        for (RecordHeader header : request) {
             byte[] value = header.value();
             if (value != null && value.length == Integer.BYTES && header.name().equals(PARTITION)) {
                 return ByteBuffer.wrap(value).getInt();

@@ -9,6 +9,7 @@ import io.smallrye.reactive.messaging.providers.extension.MutinyEmitterImpl;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -20,20 +21,31 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
 
     private final Replies replies;
     private final Duration limit;
+    private final SerdeWorker worker;
+    private final @Nullable Decoder decoder;
     /** Known once somebody has it injected. */
     private volatile Function<byte[], Object> reader = bytes -> {
         throw new IllegalStateException("nobody said what answers are");
     };
 
-    RequestReplyEmitter(EmitterConfiguration configuration, long bufferSize, Replies replies, Duration limit) {
+    /** @param decoder null to read replies as the injected type */
+    RequestReplyEmitter(
+            EmitterConfiguration configuration,
+            long bufferSize,
+            Replies replies,
+            Duration limit,
+            SerdeWorker worker,
+            @Nullable Decoder decoder) {
         super(configuration, bufferSize);
         this.replies = replies;
         this.limit = limit;
+        this.worker = worker;
+        this.decoder = decoder;
     }
 
-    /** @param decoder makes what this emitter says that answers are */
-    void readAnswersBy(Function<byte[], Object> decoder) {
-        reader = decoder;
+    /** @param byType makes what this emitter says that answers are */
+    void readAnswersBy(Function<byte[], Object> byType) {
+        reader = byType;
     }
 
     @Override
@@ -54,21 +66,26 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
 
     @Override
     public Multi<Message<A>> requestMulti(Message<Q> request) {
-        Multi<IncomingRecord> records = replies.ask(headers -> sendMessage(marked(request, headers)), limit);
+        Multi<Message<A>> answers = replies.ask(headers -> sendMessage(marked(request, headers)), limit)
+                .onItem()
+                .transformToUniAndConcatenate(
+                        record -> worker.run(() -> Uni.createFrom().item(answer(record))));
         Context context = Vertx.currentContext();
         // Where the application asked, so that it does not hold up the client. A worker may be waiting there for the
         // answer.
-        return (context != null && context.isEventLoopContext()
-                        ? records.emitOn(task -> context.runOnContext(any -> task.run()))
-                        : records)
-                .map(this::answer);
+        return context != null && context.isEventLoopContext()
+                ? answers.emitOn(task -> context.runOnContext(any -> task.run()))
+                : answers;
     }
 
     @SuppressWarnings("unchecked")
     private Message<A> answer(IncomingRecord record) {
+        worker.checkOpen();
         byte[] value = record.value();
-        @Nullable A payload = value == null ? null : (A) reader.apply(value);
-        return Message.of(payload, Metadata.of(record));
+        Object payload = decoder != null
+                ? decoder.decode(record.topic(), new ArrayList<>(record.headers()), value)
+                : value == null ? null : reader.apply(value);
+        return Message.of((A) payload, Metadata.of(record));
     }
 
     /** With the headers by which it is answered, and all that the message says otherwise. */

@@ -22,6 +22,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -32,9 +33,13 @@ import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 @ApplicationScoped
 public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<Object, Object>> {
 
+    private static final System.Logger LOG = System.getLogger(RequestReplyFactory.class.getName());
+
     private static final int TIMEOUT_MS = 5_000;
+    private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
 
     private final List<Replies> all = new CopyOnWriteArrayList<>();
+    private final List<SerdeWorker> workers = new CopyOnWriteArrayList<>();
 
     @Inject
     ChannelRegistry registry;
@@ -48,6 +53,9 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
     @Inject
     BeanManager beans;
 
+    @Inject
+    ApplicationBeans applicationBeans;
+
     /** A channel's configuration, as the runtime gives it to connectors. */
     private static final class ChannelConfig extends ConnectorConfig {
         ChannelConfig(Config all, String channel) {
@@ -57,7 +65,11 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
 
     @Override
     public RequestReplyEmitter<Object, Object> createEmitter(EmitterConfiguration emitter, long defaultBufferSize) {
-        Config channel = new ChannelConfig(config, emitter.name());
+        Config own = new ChannelConfig(config, emitter.name());
+        // The connector checks the same attributes when it opens the outgoing channel.
+        Map<String, Attribute> attributes = AttributeSources.collect(emitter.name(), own, config, applicationBeans);
+        ResolvedConfig resolved = ResolvedConfig.of(own, attributes.values());
+        Config channel = resolved.config();
         RowlockOutgoingConfiguration settings = new RowlockOutgoingConfiguration(channel);
         String requests = settings.getTopic().orElse(emitter.name());
         Replies replies = new Replies(
@@ -68,7 +80,20 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         all.add(replies);
         Duration limit = Duration.ofMillis(
                 channel.getOptionalValue("reply.timeout", Integer.class).orElse(TIMEOUT_MS));
-        return new RequestReplyEmitter<>(emitter, defaultBufferSize, replies, limit);
+        SerdeWorker worker = new SerdeWorker(emitter.name() + "-replies");
+        workers.add(worker);
+        Decoder decoder = settings.getReplyValueDeserializer()
+                .map(className -> Decoder.of(className, false, resolved.attributes(), worker))
+                .orElse(null);
+        Attribute shared = attributes.get("value.deserializer");
+        if (decoder == null && shared != null) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Channel {0}: {1} does not apply to replies. Set reply.value.deserializer to use it for them",
+                    emitter.name(),
+                    shared);
+        }
+        return new RequestReplyEmitter<>(emitter, defaultBufferSize, replies, limit, worker, decoder);
     }
 
     /** The channel's name is no part of what beans are found by. */
@@ -89,5 +114,6 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
             @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(60) @BeforeDestroyed(ApplicationScoped.class)
                     Object applicationEnds) {
         all.forEach(replies -> replies.close().await().indefinitely());
+        workers.forEach(worker -> worker.close(SERDE_CLOSE_LIMIT).await().indefinitely());
     }
 }

@@ -18,12 +18,18 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "localhost:9092",
         alias = "kafka.bootstrap.servers",
-        description = "Brokers to ask first, as `host:port`, separated by commas")
+        description = "Brokers to ask first, as `host:port` or `PLAINTEXT://host:port`, separated by commas")
 @ConnectorAttribute(
         name = "topic",
         type = "string",
         direction = INCOMING_AND_OUTGOING,
         description = "The topic that is read or written; unset, the channel's name")
+@ConnectorAttribute(
+        name = "kafka-configuration",
+        type = "string",
+        direction = INCOMING_AND_OUTGOING,
+        description = "The `@Identifier` of a `Map<String, Object>` bean with defaults for the channel; unset, the"
+                + " channel's name")
 @ConnectorAttribute(
         name = "client.id",
         type = "string",
@@ -195,6 +201,12 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         defaultValue = "5000",
         description = "How many milliseconds a `KafkaRequestReply` waits for an answer")
 @ConnectorAttribute(
+        name = "reply.value.deserializer",
+        type = "string",
+        direction = OUTGOING,
+        description =
+                "The deserializer for the replies of a `KafkaRequestReply`; unset, they are read as its reply type")
+@ConnectorAttribute(
         name = "cloud-events-mode",
         type = "string",
         direction = OUTGOING,
@@ -203,32 +215,38 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
                 "Where records say what event they are: `binary` in headers, `structured` in their values, which are JSON then")
 @ConnectorAttribute(
         name = "cloud-events-source",
+        alias = "cloud-events-default-source",
         type = "string",
         direction = OUTGOING,
         description =
                 "The source of events that do not say theirs; with `cloud-events-type` it makes each message an event")
 @ConnectorAttribute(
         name = "cloud-events-type",
+        alias = "cloud-events-default-type",
         type = "string",
         direction = OUTGOING,
         description = "The type of events that do not say theirs")
 @ConnectorAttribute(
         name = "cloud-events-subject",
+        alias = "cloud-events-default-subject",
         type = "string",
         direction = OUTGOING,
         description = "The subject of events that do not say theirs")
 @ConnectorAttribute(
         name = "cloud-events-data-content-type",
+        alias = "cloud-events-default-data-content-type",
         type = "string",
         direction = OUTGOING,
         description = "The content type of events that do not say theirs")
 @ConnectorAttribute(
         name = "cloud-events-data-schema",
+        alias = "cloud-events-default-data-schema",
         type = "string",
         direction = OUTGOING,
         description = "The schema of events that do not say theirs")
 @ConnectorAttribute(
         name = "cloud-events-insert-timestamp",
+        alias = "cloud-events-default-timestamp",
         type = "boolean",
         direction = OUTGOING,
         defaultValue = "true",

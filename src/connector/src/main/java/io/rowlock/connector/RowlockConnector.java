@@ -29,8 +29,10 @@ import java.util.concurrent.Flow;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 
 /**
  * The connector {@code rowlock}: channels that read and write topics of Rowlock, or of Apache Kafka. {@code docs/connector.md} says how
@@ -60,9 +62,18 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     /** @throws IllegalArgumentException if an attribute is not what it can be; the application does not start then */
     @Override
     public Flow.Publisher<? extends Message<?>> getPublisher(Config config) {
-        Map<String, String> attributes = AttributeCheck.check(config, Direction.INCOMING);
-        RowlockIncomingConfiguration settings = new RowlockIncomingConfiguration(config);
-        IncomingChannel channel = new IncomingChannel(vertx(), settings, attributes, telemetry(), beans);
+        ResolvedConfig resolved = resolve(config, Direction.INCOMING);
+        RowlockIncomingConfiguration settings = new RowlockIncomingConfiguration(resolved.config());
+        MigrationCheck migration = new MigrationCheck(beanManager);
+        migration.checkIncoming(
+                settings.getChannel(), IncomingChannel.configuredGroup(settings).orElse(""));
+        IncomingChannel channel = new IncomingChannel(
+                vertx(),
+                settings,
+                resolved.attributes(),
+                telemetry(),
+                beans,
+                migration.addsSmallRyeMetadata(settings.getChannel()));
         incoming.add(channel);
         Multi<? extends Message<?>> messages = channel.messages();
         if (!settings.getBroadcast()) {
@@ -75,11 +86,22 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     /** @throws IllegalArgumentException if an attribute is not what it can be; the application does not start then */
     @Override
     public Flow.Subscriber<? extends Message<?>> getSubscriber(Config config) {
-        Map<String, String> attributes = AttributeCheck.check(config, Direction.OUTGOING);
-        RowlockOutgoingConfiguration settings = new RowlockOutgoingConfiguration(config);
-        OutgoingChannel channel = new OutgoingChannel(vertx(), settings, attributes, telemetry(), beans);
+        ResolvedConfig resolved = resolve(config, Direction.OUTGOING);
+        RowlockOutgoingConfiguration settings = new RowlockOutgoingConfiguration(resolved.config());
+        new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
+        OutgoingChannel channel = new OutgoingChannel(vertx(), settings, resolved.attributes(), telemetry(), beans);
         outgoing.add(channel);
         return channel.subscriber();
+    }
+
+    private ResolvedConfig resolve(Config config, Direction direction) {
+        Config root = ConfigProvider.getConfig();
+        if (incoming.isEmpty() && outgoing.isEmpty()) {
+            new MigrationCheck(beanManager).checkApplication(root);
+        }
+        String channel = config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class);
+        Map<String, Attribute> attributes = AttributeSources.collect(channel, config, root, beans);
+        return ResolvedConfig.of(config, AttributeCheck.check(channel, direction, attributes, root));
     }
 
     private OpenTelemetry telemetry() {

@@ -4,15 +4,21 @@ import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import io.smallrye.reactive.messaging.keyed.Keyed;
 import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +57,47 @@ final class Signatures {
     List<Method> readers(String channel) {
         String name = TopicSelection.withoutCopy(channel);
         return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
-                .flatMap(bean -> Arrays.stream(methods(bean.getBeanClass())))
+                .flatMap(bean -> members(bean.getBeanClass()::getDeclaredMethods))
                 .filter(method -> !method.isBridge())
                 .filter(method -> Arrays.stream(method.getAnnotationsByType(Incoming.class))
                         .anyMatch(incoming -> incoming.value().equals(name)))
                 .distinct()
                 .toList();
+    }
+
+    /** The types through which methods and injection points receive the messages of a channel. */
+    List<Type> consumedTypes(String channel) {
+        List<Type> types = new ArrayList<>(injectedTypes(TopicSelection.withoutCopy(channel)));
+        for (Method method : readers(channel)) {
+            types.addAll(List.of(method.getGenericParameterTypes()));
+            // A method without parameters returns a subscriber or a processor.
+            if (method.getParameterCount() == 0
+                    && method.getGenericReturnType() instanceof ParameterizedType returned) {
+                types.add(returned.getActualTypeArguments()[0]);
+            }
+        }
+        return types;
+    }
+
+    /** The types of the fields and constructor parameters into which a channel is injected. */
+    List<Type> injectedTypes(String channel) {
+        List<Type> types = new ArrayList<>();
+        for (Bean<?> bean : beans.getBeans(Object.class, Any.Literal.INSTANCE)) {
+            Class<?> type = bean.getBeanClass();
+            members(type::getDeclaredFields)
+                    .filter(field -> isChannel(field, channel))
+                    .forEach(field -> types.add(field.getGenericType()));
+            members(type::getDeclaredConstructors)
+                    .flatMap(constructor -> Arrays.stream(constructor.getParameters()))
+                    .filter(parameter -> isChannel(parameter, channel))
+                    .forEach(parameter -> types.add(parameter.getParameterizedType()));
+        }
+        return types;
+    }
+
+    private static boolean isChannel(AnnotatedElement element, String channel) {
+        Channel annotation = element.getAnnotation(Channel.class);
+        return annotation != null && annotation.value().equals(channel);
     }
 
     private @Nullable Parameter find(String channel, Class<?> wanted) {
@@ -68,11 +109,11 @@ final class Signatures {
                 .orElse(null);
     }
 
-    private static Method[] methods(Class<?> type) {
+    private static <T> Stream<T> members(Supplier<T[]> declared) {
         try {
-            return type.getDeclaredMethods();
+            return Arrays.stream(declared.get());
         } catch (LinkageError somethingOptionalIsNotThere) {
-            return new Method[0];
+            return Stream.empty();
         }
     }
 }

@@ -67,10 +67,10 @@ final class Tracing {
     }
 
     /** Begins the span of a record that is sent for a message. Ends with {@link #ended}. */
-    Context begin(Message<?> message, OutgoingRecord record) {
+    Context begin(Message<?> message, OutgoingRecord record, Context caller) {
         Context parent = message.getMetadata(TracingMetadata.class)
                 .map(TracingMetadata::getCurrentContext)
-                .orElseGet(Context::current);
+                .orElse(caller);
         return parent.with(
                 span(record.topic(), "publish", SpanKind.PRODUCER, parent).startSpan());
     }

@@ -1,32 +1,24 @@
 package io.rowlock.connector;
 
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Calls a serializer or deserializer that was made for Kafka's interface. This module does not know that interface: who has such a class
- * brings it along, in any version.
- */
+/** Loads and calls classes that attributes name. */
 final class UserClass {
 
-    private static final String KAFKAS = "org.apache.kafka.common.serialization.";
+    private UserClass() {}
 
-    private final Object instance;
-    private final Method method;
-
-    private UserClass(Object instance, Method method) {
-        this.instance = instance;
-        this.method = method;
-    }
-
-    /** @throws IllegalArgumentException if that cannot be */
+    /** @throws IllegalArgumentException if the class is missing, has no public constructor without arguments, or that fails */
     static Object instantiate(String className) {
         try {
             return named(className).getConstructor().newInstance();
+        } catch (InvocationTargetException e) {
+            throw new IllegalArgumentException("the constructor of " + className + " failed: " + e.getCause(), e);
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new IllegalArgumentException("there is no using " + className + ": " + e, e);
+            throw new IllegalArgumentException(
+                    "cannot instantiate " + className + " (" + e + "). It needs a public constructor without arguments",
+                    e);
         }
     }
 
@@ -37,43 +29,31 @@ final class UserClass {
             return Class.forName(
                     className, true, applications == null ? UserClass.class.getClassLoader() : applications);
         } catch (ClassNotFoundException | LinkageError e) {
-            throw new IllegalArgumentException("there is no using " + className + ": " + e, e);
+            throw new IllegalArgumentException(
+                    "cannot load " + className + " (" + e + "). Check the name, and add " + library(e), e);
         }
     }
 
-    /** @throws IllegalArgumentException if {@code instance} is for something else */
-    static UserClass forKafka(
-            Object instance,
-            String kind,
-            String method,
-            Class<?> argument,
-            Map<String, String> attributes,
-            boolean isKey) {
-        Class<?> type = instance.getClass();
-        try {
-            Class<?> kafkas = Class.forName(KAFKAS + kind, false, type.getClassLoader());
-            if (kafkas.isInstance(instance)) {
-                UserClass adapted = new UserClass(instance, kafkas.getMethod(method, String.class, argument));
-                kafkas.getMethod("configure", Map.class, boolean.class).invoke(instance, attributes, isKey);
-                return adapted;
-            }
-        } catch (ClassNotFoundException withoutKafka) {
-            // Then the class cannot implement it.
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("there is no using " + type.getName() + ": " + e, e);
+    private static String library(Throwable failure) {
+        String missing = String.valueOf(failure.getMessage()).replace('/', '.');
+        if (missing.contains("io.quarkus.kafka.client.")) {
+            return "the dependency io.quarkus:quarkus-kafka-client";
         }
-        throw new IllegalArgumentException(type.getName() + " is neither a " + UserClass.class.getPackageName() + "."
-                + kind + " nor one of Kafka's");
+        return missing.contains("org.apache.kafka.") ? "the dependency org.apache.kafka:kafka-clients" : "its library";
     }
 
-    @Nullable
-    Object call(String topic, Object argument) {
+    /** @throws SerializationException for any failure of the serde, so that an {@link Error} also fails only one record */
+    static <T> @Nullable T call(Object serde, Supplier<@Nullable T> method) {
         try {
-            return method.invoke(instance, topic, argument);
-        } catch (InvocationTargetException e) {
-            throw new SerializationException(instance.getClass().getName() + ": " + e.getCause(), e.getCause());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
+            return method.get();
+        } catch (Throwable e) {
+            throw new SerializationException(serde.getClass().getName() + ": " + e, e);
         }
+    }
+
+    /** @param kind {@code Serializer} or {@code Deserializer} */
+    static IllegalArgumentException wrongType(Object instance, String kind) {
+        return new IllegalArgumentException(instance.getClass().getName() + " is neither a "
+                + UserClass.class.getPackageName() + "." + kind + " nor one of Kafka's");
     }
 }

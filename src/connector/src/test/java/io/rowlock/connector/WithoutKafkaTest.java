@@ -3,6 +3,7 @@ package io.rowlock.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,18 +16,20 @@ class WithoutKafkaTest {
     void kafkasNamesDo() {
         assertThatThrownBy(() -> Class.forName(PACKAGE + "IntegerSerializer"))
                 .isInstanceOf(ClassNotFoundException.class);
-        byte[] bytes = Encoder.of(PACKAGE + "IntegerSerializer", true, Map.of()).encode("topic", 258);
+        byte[] bytes = Encoder.of(PACKAGE + "IntegerSerializer", true, Map.of(), new SerdeWorker("test"))
+                .encode("topic", new ArrayList<>(), 258);
         assertThat(bytes).containsExactly(0, 0, 1, 2);
-        assertThat(Decoder.of(PACKAGE + "IntegerDeserializer", true, Map.of()).decode("topic", bytes))
+        assertThat(Decoder.of(PACKAGE + "IntegerDeserializer", true, Map.of(), new SerdeWorker("test"))
+                        .decode("topic", new ArrayList<>(), bytes))
                 .isEqualTo(258);
     }
 
     @Test
     void otherClassesSayWhatIsWrongWithThem() {
-        assertThatThrownBy(() -> Encoder.of("no.such.Serializer", true, Map.of()))
+        assertThatThrownBy(() -> Encoder.of("no.such.Serializer", true, Map.of(), new SerdeWorker("test")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("no.such.Serializer");
-        assertThatThrownBy(() -> Encoder.of(Object.class.getName(), true, Map.of()))
+        assertThatThrownBy(() -> Encoder.of(Object.class.getName(), true, Map.of(), new SerdeWorker("test")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("neither a io.rowlock.connector.Serializer nor one of Kafka's");
     }

@@ -1,0 +1,20 @@
+package io.rowlock.connector;
+
+import io.rowlock.embedded.EmbeddedBroker;
+import java.util.Map;
+
+/** The connector that the contract was taken from. */
+class SmallRyeKafkaMigrationTest extends MigrationContract {
+
+    SmallRyeKafkaMigrationTest() {
+        super("smallrye-kafka");
+    }
+
+    /** A graceful shutdown would wait for the next periodic commit. */
+    @Override
+    Map<String, String> config(EmbeddedBroker broker, String serde, String... channels) {
+        Map<String, String> config = super.config(broker, serde, channels);
+        config.put("mp.messaging.connector.smallrye-kafka.graceful-shutdown", "false");
+        return config;
+    }
+}
