@@ -20,7 +20,7 @@ final class ConfigRows {
 
     private static final String DELETE_OTHERS = """
             DELETE FROM rowlock.config AS c
-            WHERE kind = ? AND (kind = 'broker' OR name = ANY (?))
+            WHERE kind = ? AND name = ANY (?)
               AND NOT EXISTS (
                   SELECT 1 FROM unnest(?::text[], ?::text[]) AS kept (name, key) WHERE kept.name = c.name AND kept.key = c.key)
             """;
@@ -76,6 +76,7 @@ final class ConfigRows {
 
     static void replace(Sql sql, BrokerOverrides configs) {
         Map<String, Map<String, String>> byName = new HashMap<>(Map.of(ALL_NODES, configs.allNodes()));
+        brokerConfigs(sql).byNode().keySet().forEach(id -> byName.put(Integer.toString(id), Map.of()));
         configs.byNode().forEach((id, values) -> byName.put(Integer.toString(id), values));
         replace(sql, BROKER, byName);
     }
