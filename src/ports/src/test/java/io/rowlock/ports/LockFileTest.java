@@ -40,9 +40,12 @@ class LockFileTest {
         public static void main(String[] args) throws IOException {
             BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
             for (String path = in.readLine(); path != null; path = in.readLine()) {
+                boolean locked;
                 try (Disk.DiskLock lock = new RealDisk().tryLock(Path.of(path))) {
-                    System.out.println(lock == null);
+                    locked = lock == null;
                 }
+                // Only now, because the test may take the lock as soon as it reads this.
+                System.out.println(locked);
             }
         }
     }
