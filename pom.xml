@@ -11,7 +11,7 @@
   <name>Rowlock</name>
   <description>A distributed, durable log for every Kafka client, coordinated by row locks in PostgreSQL</description>
 
-  <!-- A module may use only what its own pom lists: the directions are explained in docs/architecture.md. -->
+  <!-- A module may use only what its own pom lists: the directions are explained in docs/design/overview.md. -->
   <modules>
     <module>src/ports</module>
     <module>src/protocol-generator</module>
@@ -73,7 +73,7 @@
     <clean-plugin.version>3.4.0</clean-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
 
-    <!-- The release that this build must stay compatible with: see docs/releases.md. -->
+    <!-- The release that this build must stay compatible with: see docs/contributing/releases.md. -->
     <release.baseline>${maven.multiModuleProjectDirectory}/src/release/d81aebf</release.baseline>
 
     <!-- Most test JVMs exit before the optimizing compiler pays off. Only the simulations of the long tier gain from it. -->
@@ -84,7 +84,7 @@
     <argLine/>
     <!-- How many of a module's test classes run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
-    <!-- The default tier. The profile "long" selects the other one: see docs/testing.md. -->
+    <!-- The default tier. The profile "long" selects the other one: see docs/contributing/testing.md. -->
     <test.groups>!long</test.groups>
   </properties>
 

@@ -1,4 +1,4 @@
-# What each of these means and what to do is told in docs/operations.md.
+# docs/manage/monitoring.md explains each alert and what to do about it.
 groups:
   - name: rowlock
     rules:

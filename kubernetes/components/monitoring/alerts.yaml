@@ -4,7 +4,7 @@ kind: PrometheusRule
 metadata:
   name: rowlock
 spec:
-  # What each of these means and what to do is told in docs/operations.md.
+  # docs/manage/monitoring.md explains each alert and what to do about it.
   groups:
     - name: rowlock
       rules:

@@ -18,6 +18,7 @@ final class ResultsPage {
     private static final Path DOCS = ProjectLayout.root().resolve("docs");
     private static final Path PAGE = DOCS.resolve("benchmarks.md");
     private static final Path PLOTS = DOCS.resolve("benchmarks");
+    private static final Path APPENDIX = PLOTS.resolve("results.md");
 
     /** The runs. */
     static final Path RUNS = PLOTS.resolve("runs.tsv");
@@ -59,12 +60,10 @@ final class ResultsPage {
                                 Aim.table(finished),
                                 "plots",
                                 images.toString(),
-                                "records",
-                                table(finished),
-                                "profiles",
-                                profiles(finished),
                                 "pieces",
                                 PiecesTable.of(PLOTS.resolve("pieces.csv")))));
+        Map<String, String> appendix = Map.of("records", table(finished), "profiles", profiles(finished));
+        files.put(APPENDIX, new GeneratedParts(APPENDIX).with(appendix));
         return files;
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/connector.md} lists the attributes and the cases of the contract that there are. After a change of them: {@code -Dtest=AttributesPageTest
+ * {@code docs/reference/connector-attributes.md} lists the attributes and the cases of the contract that there are. After a change of them: {@code -Dtest=AttributesPageTest
  * -Drowlock.docs.write=true}.
  */
 class AttributesPageTest {
@@ -38,13 +38,14 @@ class AttributesPageTest {
         parts.put("outgoing-attributes", table(Direction.OUTGOING));
         parts.put("incoming-attributes", table(Direction.INCOMING));
         parts.put("contract-cases", ContractCases.table());
-        GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/connector.md"));
+        GeneratedParts page =
+                new GeneratedParts(ProjectLayout.root().resolve("docs/reference/connector-attributes.md"));
         String expected = page.with(parts);
         if (Boolean.getBoolean("rowlock.docs.write")) {
             page.write(expected);
         } else {
             assertThat(page.text())
-                    .as("docs/connector.md: write it anew with -Dtest=AttributesPageTest -Drowlock.docs.write=true")
+                    .as("regenerate the page with -Dtest=AttributesPageTest -Drowlock.docs.write=true")
                     .isEqualTo(expected);
         }
     }

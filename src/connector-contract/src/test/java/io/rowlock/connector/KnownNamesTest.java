@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Who comes with a configuration of the other connector is told of each attribute what becomes of it. */
 class KnownNamesTest {
 
-    /** Better than there: see docs/connector.md. */
+    /** Better than there: see docs/develop/from-smallrye.md. */
     private static final Set<String> OTHER_DEFAULTS = Set.of("acks", "key.serializer", "key.deserializer");
 
     private static Map<String, ConnectorAttribute> ours() {

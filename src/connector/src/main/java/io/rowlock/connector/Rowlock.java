@@ -9,7 +9,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
 /**
  * The attributes of channels. From these come, at build time, the classes that read them, and the tables in
- * {@code docs/connector.md}.
+ * {@code docs/reference/connector-attributes.md}.
  */
 @Connector(Rowlock.NAME)
 @ConnectorAttribute(

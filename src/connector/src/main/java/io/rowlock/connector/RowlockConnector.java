@@ -35,7 +35,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 
 /**
- * The connector {@code rowlock}: channels that read and write topics of Rowlock, or of Apache Kafka. {@code docs/connector.md} says how
+ * The connector {@code rowlock}: channels that read and write topics of Rowlock, or of Apache Kafka. {@code docs/develop/connector.md} says how
  * to use it, and lists the attributes.
  */
 @ApplicationScoped

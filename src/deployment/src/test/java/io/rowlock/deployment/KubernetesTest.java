@@ -105,7 +105,7 @@ class KubernetesTest {
         }
     }
 
-    /** As docs/operations.md tells operators to give it. */
+    /** As docs/manage/monitoring.md describes. */
     @Test
     void theLabelThatPrometheusAsksForReachesAllThatItIsToTake() throws IOException {
         List<JsonObject> forPrometheus = Manifests.of(withAccessFromOutside()).documents().stream()

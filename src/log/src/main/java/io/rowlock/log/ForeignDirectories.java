@@ -34,7 +34,7 @@ public final class ForeignDirectories {
             + "|(recovery-point|replication|log-start|cleaner)-offset-checkpoint|bootstrap\\.checkpoint");
 
     private static final String MIGRATE = "Rowlock cannot take over these files and has not changed them: name an empty"
-            + " directory, and copy the topics as docs/migrating-from-kafka.md describes.";
+            + " directory, and copy the topics as docs/deploy/migrating-from-kafka.md describes.";
 
     private record Entry(Path path, int depth) {}
 

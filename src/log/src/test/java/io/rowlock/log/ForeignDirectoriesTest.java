@@ -31,7 +31,7 @@ class ForeignDirectoriesTest {
     @ValueSource(strings = {KRAFT, "cluster.id=abc\r\nnode.id=1\r\nversion=1\r\n", "version=0\nbroker.id=0\n"})
     void rejectsKafkasMetaPropertiesOfEveryVersion(String meta) throws IOException {
         write("meta.properties", meta);
-        assertRejected("Apache Kafka", "meta.properties", "docs/migrating-from-kafka.md");
+        assertRejected("Apache Kafka", "meta.properties", "docs/deploy/migrating-from-kafka.md");
     }
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class ForeignDirectoriesTest {
     })
     void rejectsLogsWithoutMetaPropertiesAndInSubdirectories(String file, String named) throws IOException {
         write(file, KRAFT);
-        assertRejected(named, "docs/migrating-from-kafka.md");
+        assertRejected(named, "docs/deploy/migrating-from-kafka.md");
     }
 
     @Test

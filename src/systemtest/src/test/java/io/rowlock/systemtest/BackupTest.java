@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The backup of a whole cluster as docs/operations.md tells: PostgreSQL first, then node after node, while clients go on. */
+/** Follows docs/manage/backup-and-restore.md: backs up PostgreSQL, then each node, while clients keep running. */
 @LongTier
 class BackupTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));

@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * {@code docs/compatibility.md} says what a running node says and what the tests show. After a change that it should follow:
+ * {@code docs/reference/compatibility.md} says what a running node says and what the tests show. After a change that it should follow:
  * {@code -Dtest=CompatibilityTest -Drowlock.docs.write=true}.
  */
 @ExtendWith(SharedBroker.class)
 class CompatibilityTest {
-    private static final Path PAGE = ProjectLayout.root().resolve("docs/compatibility.md");
+    private static final Path PAGE = ProjectLayout.root().resolve("docs/reference/compatibility.md");
 
     private final Map<ApiKeys, ApiVersion> served = new TreeMap<>();
 
@@ -66,7 +66,7 @@ class CompatibilityTest {
             page.write(expected);
         } else {
             assertThat(page.text())
-                    .as("docs/compatibility.md: write it anew with -Dtest=CompatibilityTest -Drowlock.docs.write=true")
+                    .as("regenerate the page with -Dtest=CompatibilityTest -Drowlock.docs.write=true")
                     .isEqualTo(expected);
         }
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/configuration.md} lists every setting, with the words of the node itself. After a change that it should follow:
+ * {@code docs/reference/configuration.md} lists every setting, with the words of the node itself. After a change that it should follow:
  * {@code -Dtest=ConfigurationTest -Drowlock.docs.write=true}.
  */
 class ConfigurationTest {
@@ -38,13 +38,13 @@ class ConfigurationTest {
         parts.put("broker-settings", brokerSettings());
         parts.put("kafka-names", kafkaNames());
         parts.put("inactive-settings", inactiveSettings());
-        GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/configuration.md"));
+        GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/reference/configuration.md"));
         String expected = page.with(parts);
         if (Boolean.getBoolean("rowlock.docs.write")) {
             page.write(expected);
         } else {
             assertThat(page.text())
-                    .as("docs/configuration.md: write it anew with -Dtest=ConfigurationTest -Drowlock.docs.write=true")
+                    .as("regenerate the page with -Dtest=ConfigurationTest -Drowlock.docs.write=true")
                     .isEqualTo(expected);
         }
     }

@@ -131,7 +131,7 @@ class MetricsTest {
                 table.row("`" + name + "`", kind, String.join(", ", labels(name, kind)), seen.meaning(name));
             }
         });
-        assertThat(read("docs/metrics.md")).contains("\n" + table + "\n");
+        assertThat(read("docs/reference/metrics.md")).contains("\n" + table + "\n");
     }
 
     /** Each line of the file has a name, a type and the labels. */
@@ -152,12 +152,12 @@ class MetricsTest {
     @Test
     void alertsAskForWhatIsThereAndAreExplained() throws IOException {
         String alerts = read("docker/prometheus/alerts.yaml");
-        String operations = read("docs/operations.md");
+        String monitoring = read("docs/manage/monitoring.md");
         Matcher alert = ALERT.matcher(alerts);
         int found = 0;
         for (; alert.find(); found++) {
             check(alert.group(1), alert.group(2));
-            assertThat(operations).contains("`" + alert.group(1) + "`");
+            assertThat(monitoring).contains("`" + alert.group(1) + "`");
         }
         assertThat(found).isEqualTo(alerts.split("- alert: ", -1).length - 1).isPositive();
     }

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says which client or tool a test runs and what of it works, for {@code docs/compatibility.md}: a line there has a test, and a
+ * Says which client or tool a test runs and what of it works, for {@code docs/reference/compatibility.md}: a line there has a test, and a
  * test that goes takes its line with it.
  */
 @Retention(RetentionPolicy.RUNTIME)

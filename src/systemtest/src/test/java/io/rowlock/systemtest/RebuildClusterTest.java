@@ -24,7 +24,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Follows docs/rebuild.md on three nodes whose database comes back empty while they run. */
+/** Follows docs/manage/rebuild.md on three nodes whose database comes back empty while they run. */
 @LongTier
 class RebuildClusterTest {
     private static final int RECORDS = 50;

@@ -16,7 +16,7 @@ import org.testcontainers.utility.DockerImageName;
 /**
  * One node in a container, with a PostgreSQL of its own inside. The test and whatever else runs on the machine reach it at {@link
  * #getBootstrapServers()}, containers of the same network at {@code alias:9092}, with the last alias that {@link #withNetworkAliases} gave it.
- * Settings go into {@link #withEnv}, as {@code docs/configuration.md} has them, or behind the command, as {@code
+ * Settings go into {@link #withEnv}, as {@code docs/reference/configuration.md} has them, or behind the command, as {@code
  * withCommand("--rowlock.broker.num.partitions=3")}. Used by one thread, as every container.
  */
 public final class RowlockContainer extends GenericContainer<RowlockContainer> {

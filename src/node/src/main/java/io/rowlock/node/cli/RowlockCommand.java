@@ -31,7 +31,7 @@ import picocli.CommandLine.Unmatched;
             "Starts a Rowlock node, or runs a command. 'rowlock' stands for 'java -jar quarkus-run.jar'.",
             "",
             "Settings come from the command line, the environment (ROWLOCK_NODE_ID=2) and config/application.properties,"
-                    + " in that order. docs/configuration.md lists them all. Common settings, with their defaults:",
+                    + " in that order. docs/reference/configuration.md lists them all. Common settings and defaults:",
             "",
             "  --rowlock.node-id=1",
             "  --rowlock.data-dir=data",

@@ -3,7 +3,7 @@ package io.rowlock.node.config;
 import java.util.List;
 
 /**
- * A setting of the node's own, as {@code docs/configuration.md} lists it. Kafka's settings, below {@code rowlock.broker.}, are the
+ * A setting of the node's own, as {@code docs/reference/configuration.md} lists it. Kafka's settings, below {@code rowlock.broker.}, are the
  * broker's.
  *
  * @param name with {@code <name>} where an operator chooses it
