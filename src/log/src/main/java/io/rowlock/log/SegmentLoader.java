@@ -91,6 +91,7 @@ final class SegmentLoader {
         scanner.expectOffsetsFrom(segment.baseOffset());
         int from = segment.size();
         long nextOffset = segment.baseOffset();
+        int leaderEpoch = Integer.MIN_VALUE;
         String problem = null;
         while (problem == null && scanner.next()) {
             RecordBatch batch = scanner.batch();
@@ -100,7 +101,14 @@ final class SegmentLoader {
                     problem = "the checksum of a batch is not that of its bytes";
                     continue;
                 }
+                // The checksum does not cover the leader epoch, so a torn write can change it unnoticed.
+                if (batch.partitionLeaderEpoch() < leaderEpoch) {
+                    problem = "a batch of leader epoch " + batch.partitionLeaderEpoch() + " follows one of epoch "
+                            + leaderEpoch;
+                    continue;
+                }
             }
+            leaderEpoch = batch.partitionLeaderEpoch();
             if (batch.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
                 problem = "a batch claims offset " + batch.lastOffset();
                 continue;

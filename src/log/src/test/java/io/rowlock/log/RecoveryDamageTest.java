@@ -246,6 +246,16 @@ class RecoveryDamageTest {
         return read;
     }
 
+    @Test
+    void findsALeaderEpochThatWentBack() throws IOException {
+        SimDisk disk = written();
+        // Turns epoch 2 of the last batch into 0. The checksum does not cover that byte.
+        disk.flipBit(LogFiles.log(DIRECTORY, 20), 2 * BATCH + 15, 1);
+        assertThatThrownBy(() -> open(disk, new LogOpening(false, 0, 0, (point, start) -> {})))
+                .isInstanceOf(CorruptLogException.class)
+                .hasMessageContaining("a batch of leader epoch 0 follows one of epoch 2");
+    }
+
     /** A log that was synced with its indexes when its process was killed. */
     private static SimDisk written() throws IOException {
         SimDisk disk = new SimDisk(1);
