@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * What a data directory knows about a log before it is opened.
  *
- * @param cleanShutdown whether the last process closed the log properly: then nothing is scanned
+ * @param cleanShutdown whether the last process stopped cleanly. The logs that it had open then end at their recovery points
  * @param recoveryPoint everything below this offset was synced, indexes included
  * @param logStartOffset where the log began at the last checkpoint; 0 if there is none
  * @param recoveryPoints where a truncation says so before it takes effect

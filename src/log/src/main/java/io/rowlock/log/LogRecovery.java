@@ -38,7 +38,8 @@ final class LogRecovery {
         this.disk = environment.disk();
         this.directory = directory;
         this.opening = opening;
-        this.trustedOffset = opening.cleanShutdown() ? Long.MAX_VALUE : opening.recoveryPoint();
+        // Also after a clean shutdown: that process may never have opened this log, and so never recovered it.
+        this.trustedOffset = opening.recoveryPoint();
         this.loader = new SegmentLoader(environment, directory, config);
     }
 

@@ -87,7 +87,7 @@ public final class PartitionLog {
             // They must not come back when the log has grown again to where they fit.
             disk.syncDirectory(directory);
         }
-        boolean everSynced = recovered.logEndOffset() > 0 && (opening.cleanShutdown() || opening.recoveryPoint() > 0);
+        boolean everSynced = recovered.logEndOffset() > 0 && opening.recoveryPoint() > 0;
         if (created || !everSynced) {
             log.sync.metadataUnsynced();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.log.LogDirectory.Checkpoint;
+import io.rowlock.ports.DiskFile;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
@@ -202,6 +203,16 @@ class AlteredDirectoryTest {
             assertThat(log.producerCount()).isOne();
             assertThat(directory.partitions()).isEqualTo(Map.of(PARTITION, TOPIC));
         }
+    }
+
+    @Test
+    void aCleanShutdownDoesNotVouchForALogThatItsProcessNeverOpened() throws IOException {
+        run(false);
+        try (DiskFile last = disk.openOrCreate(LogFiles.log(LOG, 20))) {
+            last.truncate(last.size() - 1);
+        }
+        start().markCleanShutdown(2);
+        assertThat(open(start()).view().logEndOffset()).isEqualTo(20);
     }
 
     @Test

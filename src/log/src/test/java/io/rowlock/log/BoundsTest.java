@@ -250,7 +250,7 @@ class BoundsTest {
 
     private PartitionLog reopened(PartitionLog log, LogConfig config) throws IOException {
         log.close(true);
-        LogOpening clean = new LogOpening(true, 0, 0, (point, start) -> {});
+        LogOpening clean = new LogOpening(true, log.recoveryPoint(), 0, (point, start) -> {});
         return PartitionLog.open(
                 environment(disk), DIRECTORY, new UUID(7, 8), config, ProducerStateConfig.DEFAULT, clean);
     }

@@ -529,7 +529,7 @@ class PartitionLogTest {
         disk.losePower();
         // Were it scanned, this would be found.
         disk.flipBit(LogFiles.log(DIRECTORY, 20), 150, 1);
-        PartitionLog again = open(new LogOpening(true, 0, 0, (recoveryPoint, logStart) -> {}));
+        PartitionLog again = open(new LogOpening(true, log.recoveryPoint(), 0, (recoveryPoint, logStart) -> {}));
         assertThat(again.view().logEndOffset()).isEqualTo(25);
         assertThat(again.durableEndOffset()).isEqualTo(25);
         again.close(false);

@@ -99,7 +99,7 @@ class RecoveryDamageTest {
         PartitionLog log = open(disk, new LogOpening(false, 0, 0, (point, start) -> {}));
         log.close(true);
         long[] before = bytesRead(disk);
-        assertThat(open(disk, new LogOpening(true, 0, 0, (point, start) -> {}))
+        assertThat(open(disk, new LogOpening(true, log.recoveryPoint(), 0, (point, start) -> {}))
                         .view()
                         .logEndOffset())
                 .isEqualTo(BATCHES);
