@@ -24,7 +24,7 @@ enum PlantedBug {
                     "for (int member : inSync.confirmed())")),
     REGISTRATION_RAISES_NO_EPOCH(
             SeededCluster.class,
-            564,
+            1311,
             new Change(
                     "cluster.rules.PartitionRules", "return p.withLeader(nodeId, p.inSyncReplicas());", "return p;")),
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
