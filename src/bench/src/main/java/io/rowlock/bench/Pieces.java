@@ -30,7 +30,9 @@ import io.rowlock.protocol.Headers;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.RequestHeader;
 import io.rowlock.protocol.record.BatchValidation;
+import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordBatchValidator;
 import io.rowlock.protocol.record.RecordsValidator;
 import io.rowlock.protocol.record.TimestampBounds;
@@ -98,6 +100,21 @@ public class Pieces {
         private void handle(Exchange exchange) {
             handled++;
             exchange.answerNothing();
+        }
+    }
+
+    /** An uncompressed batch of 150 records of 100 bytes. */
+    @State(Scope.Thread)
+    public static class SmallRecords {
+        private final ByteBuf batch;
+
+        /** Builds it in direct memory, like a received one. */
+        public SmallRecords() {
+            RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE);
+            for (int i = 0; i < 150; i++) {
+                builder.add(1, null, new byte[100]);
+            }
+            batch = Unpooled.directBuffer().writeBytes(builder.build());
         }
     }
 
@@ -202,6 +219,12 @@ public class Pieces {
     @Benchmark
     public boolean walk(Request request) {
         return request.records.acceptInPlace(new RecordBatch(request.batch), 0, false);
+    }
+
+    /** The same for small records. */
+    @Benchmark
+    public boolean walkSmall(Request request, SmallRecords small) {
+        return request.records.acceptInPlace(new RecordBatch(small.batch), 0, false);
     }
 
     /** Write the batch to a log. */
