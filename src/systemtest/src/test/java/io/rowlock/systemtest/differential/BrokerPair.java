@@ -14,6 +14,7 @@ final class BrokerPair implements AutoCloseable {
     /** No group waits for members that might still come, and nothing is removed while one compares. */
     private static final Map<String, String> SETTINGS = Map.of(
             "group.initial.rebalance.delay.ms", "0",
+            "log.initial.task.delay.ms", "86400000",
             "log.retention.check.interval.ms", "86400000",
             "log.cleaner.backoff.ms", "86400000");
 
