@@ -17,7 +17,6 @@
     <module>src/protocol-generator</module>
     <module>src/protocol</module>
     <module>src/net</module>
-    <module>src/testkit</module>
     <module>src/log</module>
     <module>src/broker</module>
     <module>src/embedded</module>
@@ -25,15 +24,16 @@
     <module>src/connector</module>
     <module>src/tracing</module>
     <module>src/node</module>
+    <module>src/testcontainers</module>
     <module>src/example/shop</module>
     <module>src/example/warehouse</module>
-    <module>src/kafka-peer</module>
-    <module>src/systemtest</module>
-    <module>src/contract</module>
-    <module>src/connector-contract</module>
-    <module>src/deployment</module>
-    <module>src/testcontainers</module>
-    <module>src/bench</module>
+    <module>src/harness/testkit</module>
+    <module>src/harness/kafka-peer</module>
+    <module>src/harness/systemtest</module>
+    <module>src/harness/contract</module>
+    <module>src/harness/connector-contract</module>
+    <module>src/harness/deployment</module>
+    <module>src/harness/bench</module>
   </modules>
 
   <properties>
@@ -74,7 +74,7 @@
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
 
     <!-- The release that this build must stay compatible with: see docs/contributing/releases.md. -->
-    <release.baseline>${maven.multiModuleProjectDirectory}/src/release/d81aebf</release.baseline>
+    <release.baseline>${maven.multiModuleProjectDirectory}/src/harness/release/d81aebf</release.baseline>
 
     <!-- Most test JVMs exit before the optimizing compiler pays off. Only the simulations of the long tier gain from it. -->
     <test.jit.level>1</test.jit.level>

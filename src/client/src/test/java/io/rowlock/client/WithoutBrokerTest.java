@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client does while nobody answers; with brokers it is tested in {@code src/contract}. */
+/** What a client does while nobody answers; with brokers it is tested in {@code src/harness/contract}. */
 class WithoutBrokerTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

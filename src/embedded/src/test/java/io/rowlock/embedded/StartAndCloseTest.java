@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts that succeed and starts that do not; what stock clients do with a broker is tested in {@code src/contract}. */
+/** Starts that succeed and starts that do not; what stock clients do with a broker is tested in {@code src/harness/contract}. */
 class StartAndCloseTest {
 
     private static final String TEMPORARY = "java.io.tmpdir";

@@ -76,7 +76,7 @@ final class PostgresInDocker implements AutoCloseable {
         try {
             engine.provide(
                     OWN_IMAGE,
-                    Path.of("../testkit/src/main/docker/postgres").toAbsolutePath(),
+                    Path.of("../harness/testkit/src/main/docker/postgres").toAbsolutePath(),
                     List.of(version),
                     List.of("USER postgres", "ENTRYPOINT [\"/opt/entrypoint\"]"));
         } catch (RuntimeException | NoDockerException e) {

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.rowlock</groupId>
+    <artifactId>rowlock</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>rowlock-connector-closure</artifactId>
+  <packaging>pom</packaging>
+  <name>Rowlock :: connector closure</name>
+  <description>What an application gets with one connector or the other; no part of the build, but of the script beside it</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>${connector.group}</groupId>
+      <artifactId>${connector.artifact}</artifactId>
+    </dependency>
+  </dependencies>
+</project>

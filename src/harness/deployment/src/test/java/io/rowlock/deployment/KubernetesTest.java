@@ -1,0 +1,207 @@
+package io.rowlock.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1ContainerPort;
+import io.kubernetes.client.openapi.models.V1Probe;
+import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1ServicePort;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What stands in {@code kubernetes/}: as a cluster would take it, and as the node understands it. */
+class KubernetesTest {
+    private static final Path OVERLAYS = ProjectLayout.root().resolve("kubernetes/overlays");
+
+    @BeforeAll
+    static void kustomizeIsThere() {
+        Machine.needs("kubectl", "kubernetes-client");
+        Machine.needs("kcat", "kcat");
+    }
+
+    private static List<Path> overlays() throws IOException {
+        try (Stream<Path> all = Files.list(OVERLAYS)) {
+            return Stream.concat(all.sorted(), Stream.of(withAccessFromOutside()))
+                    .toList();
+        }
+    }
+
+    /** Production as somebody would extend it in a repository of their own. */
+    private static Path withAccessFromOutside() throws IOException {
+        Path own = Files.createDirectories(ProjectLayout.root().resolve("src/harness/deployment/target/overlay"));
+        Files.writeString(own.resolve("kustomization.yaml"), """
+                apiVersion: kustomize.config.k8s.io/v1beta1
+                kind: Kustomization
+                namespace: logs
+                labels:
+                  - pairs:
+                      release: kube-prometheus-stack
+                resources:
+                  - %s
+                components:
+                  - %s
+                """.formatted(
+                        own.relativize(OVERLAYS.resolve("production")),
+                        own.relativize(ProjectLayout.root().resolve("kubernetes/components/external"))));
+        return own;
+    }
+
+    @ParameterizedTest
+    @MethodSource("overlays")
+    void aClusterTakesEveryDocument(Path overlay) throws IOException {
+        Manifests manifests = Manifests.of(overlay);
+        for (JsonObject document : manifests.documents()) {
+            Manifests.check(document);
+        }
+        V1StatefulSet nodes = manifests.nodes();
+        assertThat(nodes.getSpec().getTemplate().getSpec().getEnableServiceLinks())
+                .isFalse();
+        assertThat(manifests.services())
+                .extracting(service -> service.getMetadata().getName())
+                .contains("rowlock", nodes.getSpec().getServiceName());
+        for (V1Service service : manifests.services()) {
+            if (!service.getMetadata().getName().equals("rowlock-db")) {
+                assertLeadsTo(nodes, service);
+            }
+        }
+    }
+
+    private static void assertLeadsTo(V1StatefulSet nodes, V1Service service) {
+        Map<String, String> labels =
+                new HashMap<>(nodes.getSpec().getTemplate().getMetadata().getLabels());
+        String pod = service.getSpec().getSelector().get("statefulset.kubernetes.io/pod-name");
+        if (pod != null) {
+            labels.put("statefulset.kubernetes.io/pod-name", pod);
+        }
+        assertThat(labels).containsAllEntriesOf(service.getSpec().getSelector());
+        Map<String, Integer> ports = new HashMap<>();
+        for (V1ContainerPort port : Manifests.container(nodes).getPorts()) {
+            ports.put(port.getName(), port.getContainerPort());
+        }
+        for (V1ServicePort port : service.getSpec().getPorts()) {
+            assertThat(ports).containsEntry(port.getTargetPort().getStrValue(), port.getPort());
+        }
+    }
+
+    /** As docs/manage/monitoring.md describes. */
+    @Test
+    void theLabelThatPrometheusAsksForReachesAllThatItIsToTake() throws IOException {
+        List<JsonObject> forPrometheus = Manifests.of(withAccessFromOutside()).documents().stream()
+                .filter(document -> Manifests.kind(document).startsWith("monitoring.coreos.com/"))
+                .toList();
+        assertThat(forPrometheus)
+                .hasSize(2)
+                .allSatisfy(document -> assertThat(document.getAsJsonObject("metadata")
+                                .getAsJsonObject("labels")
+                                .get("release")
+                                .getAsString())
+                        .isEqualTo("kube-prometheus-stack"));
+    }
+
+    @Test
+    void whatAClusterWouldRefuseIsFound() throws IOException {
+        for (JsonObject document :
+                Manifests.of(OVERLAYS.resolve("production-cloudnative-pg")).documents()) {
+            JsonObject unknown = document.deepCopy();
+            unknown.getAsJsonObject("spec").addProperty("replicsa", "3");
+            assertThatThrownBy(() -> Manifests.check(unknown))
+                    .as(Manifests.kind(document))
+                    .hasMessageContaining("replicsa");
+        }
+        JsonObject nodes = Manifests.of(OVERLAYS.resolve("single")).documents().stream()
+                .filter(document -> Manifests.kind(document).endsWith("StatefulSet"))
+                .findFirst()
+                .orElseThrow();
+        JsonObject wrong = nodes.deepCopy();
+        wrong.getAsJsonObject("spec").addProperty("replicas", "three");
+        assertThatThrownBy(() -> Manifests.check(wrong)).hasMessageContaining("three");
+        JsonObject missing = nodes.deepCopy();
+        missing.getAsJsonObject("spec").remove("selector");
+        assertThatThrownBy(() -> Manifests.check(missing)).hasMessageContaining("selector");
+    }
+
+    @Test
+    void aNodeUnderstandsItsEnvironmentAndAnswersItsProbes() throws Exception {
+        Manifests manifests = Manifests.of(withAccessFromOutside());
+        V1StatefulSet nodes = manifests.nodes();
+        Path home = Machine.freshDirectory("kubernetes-pod");
+        try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
+                ContainerNode pod = new ContainerNode(
+                        home.resolve("node"), PodEnvironment.of(nodes, 0, "zone-a", secrets(postgres)))) {
+            pod.start();
+            V1Container container = Manifests.container(nodes);
+            for (V1Probe probe :
+                    List.of(container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())) {
+                String path = probe.getHttpGet().getPath();
+                Wait.await(path + " is answered")
+                        .atMost(Machine.PATIENCE)
+                        .pollInterval(Machine.PAUSE)
+                        .until(() -> Machine.isUp(pod.httpPort(), path));
+            }
+            // It is ready before it says so.
+            Wait.await("it is node 0")
+                    .atMost(Machine.PATIENCE)
+                    .pollInterval(Machine.PAUSE)
+                    .until(() -> pod.standardOutput().contains("Rowlock node 0"));
+            pod.assertKnowsItsSettings();
+
+            assertThat(CommandResult.of(List.of("kcat", "-m", "60", "-b", pod.bootstrap(), "-L"), "")
+                            .expectSuccess()
+                            .out())
+                    .contains("broker 0 at " + namesFromOutside(manifests).get("rowlock-0") + ":9094");
+            assertThat(rack(postgres.access())).isEqualTo("zone-a");
+        }
+    }
+
+    private static String rack(PostgresAccess postgres) throws SQLException {
+        try (Connection connection = postgres.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT rack FROM rowlock.v_leases")) {
+            assertThat(rows.next()).isTrue();
+            return rows.getString(1);
+        }
+    }
+
+    /** What the name servers are asked to lead to each pod. */
+    private static Map<String, String> namesFromOutside(Manifests manifests) {
+        Map<String, String> names = new HashMap<>();
+        for (V1Service service : manifests.services()) {
+            String pod = service.getSpec().getSelector().get("statefulset.kubernetes.io/pod-name");
+            if (pod != null) {
+                names.put(pod, service.getMetadata().getAnnotations().get("external-dns.alpha.kubernetes.io/hostname"));
+            }
+        }
+        return names;
+    }
+
+    private static Map<String, String> secrets(PostgresServer postgres) {
+        return Map.of(
+                "host", "127.0.0.1",
+                "port", Integer.toString(postgres.port()),
+                "dbname", "postgres",
+                "username", postgres.access().user(),
+                "password", postgres.access().password());
+    }
+}

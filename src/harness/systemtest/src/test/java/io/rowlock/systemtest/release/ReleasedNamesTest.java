@@ -1,0 +1,163 @@
+package io.rowlock.systemtest.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.Release;
+import io.rowlock.testkit.wait.Wait;
+import java.net.HttpURLConnection;
+import java.net.URL;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Today's node accepts every released setting, and has every released SQL view, SQL function and HTTP route. {@code MetricsTest} checks
+ * the released metrics, because their labels appear only with traffic.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReleasedNamesTest {
+    private static final String BROKER = "rowlock.broker.";
+
+    /** {@link RowlockProcess} sets these itself. */
+    private static final Set<String> SET_BY_HARNESS = Set.of("rowlock.data-dir", "quarkus.http.port");
+
+    private static final Map<String, String> BROKER_SETTINGS_WITHOUT_DEFAULT = Map.of(
+            BROKER + "log.flush.interval.ms", "9223372036854775807",
+            BROKER + "log.retention.minutes", "10080",
+            BROKER + "log.retention.ms", "604800000",
+            BROKER + "log.roll.jitter.ms", "0",
+            BROKER + "log.roll.ms", "604800000",
+            BROKER + "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+
+    private final PostgresServer postgres = PostgresServer.start(TestServers.freshHome("released-names-database"));
+    private final RowlockProcess node = TestServers.node("released-names", everySetting());
+
+    /** By name, with the released default. It is empty where there is none. */
+    private static Map<String, String> released(String file) {
+        Map<String, String> settings = new HashMap<>();
+        Release.lines(file).forEach(line -> {
+            String[] parts = line.split("=", 2);
+            settings.put(parts[0].replace("<name>", "extra"), parts[1]);
+        });
+        assertThat(settings).isNotEmpty();
+        return settings;
+    }
+
+    private Map<String, String> everySetting() {
+        Map<String, String> settings = released("node-settings.txt");
+        settings.keySet().removeAll(SET_BY_HARNESS);
+        settings.putAll(BROKER_SETTINGS_WITHOUT_DEFAULT);
+        String port = Integer.toString(FreePorts.take());
+        settings.putAll(postgres.access().nodeSettings());
+        settings.putAll(Map.of(
+                "rowlock.rack", "a",
+                "rowlock.log.open-files", "1000",
+                "rowlock.listeners.extra.port", port,
+                "rowlock.listeners.extra.advertised-host", "localhost",
+                "rowlock.listeners.extra.advertised-port", port,
+                "quarkus.http.host", "127.0.0.1"));
+        return settings;
+    }
+
+    /** An unknown name or a rejected value stops the start. */
+    @BeforeAll
+    void startWithEverySetting() {
+        node.start();
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+        postgres.close();
+    }
+
+    @Test
+    void brokerSettingsAreInEffect() throws Exception {
+        try (Admin admin = admin()) {
+            Config config = describe(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"));
+            released("node-settings.txt").forEach((name, value) -> {
+                if (name.startsWith(BROKER)) {
+                    assertSetting(
+                            config,
+                            name.substring(BROKER.length()),
+                            BROKER_SETTINGS_WITHOUT_DEFAULT.getOrDefault(name, value));
+                }
+            });
+        }
+    }
+
+    @Test
+    void topicSettingsAreAcceptedAndKeepTheirDefaults() throws Exception {
+        Map<String, String> settings = released("topic-settings.txt");
+        try (Admin admin = admin()) {
+            admin.createTopics(List.of(
+                            new NewTopic("all-set", 1, (short) 1).configs(settings),
+                            new NewTopic("defaults", 1, (short) 1)))
+                    .all()
+                    .get();
+            for (String topic : List.of("all-set", "defaults")) {
+                Config config = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, topic));
+                settings.forEach((name, value) -> assertSetting(config, name, value));
+            }
+        }
+    }
+
+    private Admin admin() {
+        return Admin.create(Map.of("bootstrap.servers", node.bootstrap()));
+    }
+
+    private static Config describe(Admin admin, ConfigResource resource) throws Exception {
+        return Objects.requireNonNull(
+                admin.describeConfigs(List.of(resource)).all().get().get(resource));
+    }
+
+    private static void assertSetting(Config config, String name, String value) {
+        assertThat(config.get(name)).as(name).isNotNull();
+        assertThat(Objects.toString(config.get(name).value(), "")).as(name).isEqualTo(value);
+    }
+
+    /** The position of a column counts too, because scripts read {@code SELECT *}. */
+    @Test
+    void viewsKeepTheirColumnsAndFunctionsTheirSignatures() throws Exception {
+        List<String> today = new ArrayList<>();
+        try (Connection connection = postgres.access().connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        Files.readString(ProjectLayout.root().resolve("src/harness/release/sql-names.sql")))) {
+            while (rows.next()) {
+                today.add(rows.getString(1));
+            }
+        }
+        assertThat(today).containsAll(Release.lines("sql-names.txt"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/q/health", "/q/health/started", "/q/health/live", "/q/health/ready", "/q/metrics"})
+    void httpRoutesRespond(String path) throws Exception {
+        URL url = new URL("http://127.0.0.1:" + node.httpPort() + path);
+        Wait.await(path + " responds with 200")
+                .until(() -> ((HttpURLConnection) url.openConnection()).getResponseCode(), status -> status == 200);
+    }
+}

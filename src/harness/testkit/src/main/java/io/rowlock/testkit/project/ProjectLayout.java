@@ -1,0 +1,80 @@
+package io.rowlock.testkit.project;
+
+import java.io.File;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** Where the build puts what is started here. Found from the working directory upwards, so that a module and the root both work as one. */
+public final class ProjectLayout {
+    private ProjectLayout() {}
+
+    /** The directory that holds the parent pom. */
+    public static Path root() {
+        Path start = Path.of("").toAbsolutePath();
+        for (Path at = start; at != null; at = at.getParent()) {
+            if (Files.isDirectory(at.resolve("src/node")) && Files.isDirectory(at.resolve("src/harness/systemtest"))) {
+                return at;
+            }
+        }
+        throw new IllegalStateException("not inside the Rowlock source tree: " + start);
+    }
+
+    /** The runnable node. */
+    public static Path nodeJar() {
+        return built(root().resolve("src/node/target/quarkus-app/quarkus-run.jar"));
+    }
+
+    /** A runnable service of the example. */
+    public static Path exampleJar(String service) {
+        return built(root().resolve("src/example/" + service + "/target/quarkus-app/quarkus-run.jar"));
+    }
+
+    /** The jars of Apache Kafka's broker and tools, as a class path. */
+    public static String kafkaClassPath() {
+        return kafkaLibraries() + "/*";
+    }
+
+    private static Path kafkaLibraries() {
+        return built(root().resolve("src/harness/kafka-peer/target/libs"));
+    }
+
+    /** The {@code plugin.path} of Kafka Connect workers. */
+    public static Path connectPlugins() {
+        return built(root().resolve("src/harness/kafka-peer/target/connect-plugins"));
+    }
+
+    /** The {@code plugin.path} of a worker that runs MirrorMaker 2. */
+    public static Path mirrorMakerPlugins() {
+        return built(root().resolve("src/harness/kafka-peer/target/mirror-plugins"));
+    }
+
+    /** The jars of {@link #kafkaClassPath}. */
+    public static List<File> kafkaJars() {
+        return List.of(Objects.requireNonNull(kafkaLibraries().toFile().listFiles()));
+    }
+
+    /** Where the build put a class: a directory or a jar. */
+    public static Path classesOf(Class<?> type) {
+        try {
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("cannot tell where " + type + " comes from", e);
+        }
+    }
+
+    /** Where processes started by tests keep their data and output: inside {@code target}, so that a clean build removes it. */
+    public static Path workspace() {
+        return root().resolve("src/harness/systemtest/target/processes");
+    }
+
+    private static Path built(Path path) {
+        if (!Files.exists(path)) {
+            throw new IllegalStateException(path + " is missing: build it first with 'mvn -Dquickly package'");
+        }
+        return path;
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests that today's build keeps the names and opens the data of the release recorded in {@code src/release}. */
-@NullMarked
-package io.rowlock.systemtest.release;
-
-import org.jspecify.annotations.NullMarked;
