@@ -76,6 +76,10 @@
     <!-- The release that this build must stay compatible with: see docs/contributing/releases.md. -->
     <release.baseline>${maven.multiModuleProjectDirectory}/src/harness/release/d81aebf</release.baseline>
 
+    <!-- To compile without lint: -Dlint.warnings=-nowarn -Dlint.errorprone=-Xlint:none -->
+    <lint.warnings>-Werror</lint.warnings>
+    <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF</lint.errorprone>
+
     <!-- Most test JVMs exit before the optimizing compiler pays off. Only the simulations of the long tier gain from it. -->
     <test.jit.level>1</test.jit.level>
     <simulation.jit.level>1</simulation.jit.level>
@@ -298,8 +302,8 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xlint:all,-processing,-serial,-try,-classfile,-options</arg>
-              <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF</arg>
+              <arg>${lint.warnings}</arg>
+              <arg>${lint.errorprone}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
