@@ -5,39 +5,39 @@ import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.configs.LogLevels;
 import io.rowlock.broker.api.configs.NodeDescription;
-import io.rowlock.broker.api.fetch.SessionSlots;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.Membership;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PeerWatch;
+import io.rowlock.broker.api.fetch.FetchSessionQuota;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.election.PeerObserver;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.GroupStore;
-import io.rowlock.broker.group.MetadataCluster;
+import io.rowlock.broker.group.slot.MetadataCoordinatorCluster;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.broker.partition.Durability;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
-import io.rowlock.broker.partition.ReplicationThrottle;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.replication.FetcherContext;
 import io.rowlock.broker.replication.FetcherLimits;
-import io.rowlock.broker.replication.Replication;
-import io.rowlock.broker.replication.Surroundings;
+import io.rowlock.broker.replication.ReplicaFetcherManager;
+import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
-import io.rowlock.log.LogDirectory;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.MemoryBudget;
-import io.rowlock.net.PeerNetwork;
-import io.rowlock.net.TcpServer;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.server.TcpServer;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
@@ -66,7 +66,7 @@ public final class Broker {
     /** Each has a connection to the store under way at most: more would only make the statements smaller. */
     private static final int GROUP_SHARDS_MAX = 4;
     /** What fetch sessions may take of the heap: a quarter. */
-    private static final long FETCH_NOTES_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    private static final long FETCH_SESSION_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
     /** What clients do wrong must not fill the log. */
     private static final int LOG_LINES_MAX = 20;
 
@@ -102,10 +102,10 @@ public final class Broker {
      * @param brokerEpoch of its latest registration
      * @param leaseHeld whether the lease of the registration with that broker epoch is confirmed at this moment
      */
-    public record Standing(LongSupplier brokerEpoch, LongPredicate leaseHeld) {
+    public record Lease(LongSupplier brokerEpoch, LongPredicate leaseHeld) {
 
-        public static Standing of(Membership membership) {
-            return new Standing(membership::brokerEpoch, membership::isHeldUnder);
+        public static Lease of(Membership membership) {
+            return new Lease(membership::brokerEpoch, membership::isHeldUnder);
         }
     }
 
@@ -113,17 +113,17 @@ public final class Broker {
     private final Ports ports;
     private final Stores stores;
     private final BrokerThreads threads;
-    private final ClusterMetadata metadata;
-    private final LiveSettings liveSettings;
-    private final PartitionUpkeep upkeep;
+    private final MetadataCache metadata;
+    private final DynamicBrokerSettings liveSettings;
+    private final PartitionServices partitionServices;
     private final GroupCoordinator groups;
     private final ConnectionResources connections;
     private final ConnectionResources peerConnections;
-    private final long fetchNotesBytesMax;
-    private final BrokerFigures figures;
+    private final long fetchSessionBytesMax;
+    private final ConnectionMetrics metrics;
     private final NodeDescription description;
-    private volatile @Nullable ClusterDuties duties;
-    private volatile @Nullable Replication replication;
+    private volatile @Nullable ElectionTasks electionTasks;
+    private volatile @Nullable ReplicaFetcherManager replication;
 
     public Broker(
             Config config,
@@ -131,8 +131,8 @@ public final class Broker {
             BrokerThreads threads,
             LogDirectory directory,
             Stores stores,
-            ClusterMetadata metadata,
-            Standing standing) {
+            MetadataCache metadata,
+            Lease standing) {
         this(
                 config,
                 ports,
@@ -146,7 +146,7 @@ public final class Broker {
                         ports.clock(),
                         LOG_LINES_MAX,
                         LOG_LINES_PERIOD),
-                FETCH_NOTES_BYTES_MAX);
+                FETCH_SESSION_BYTES_MAX);
     }
 
     /**
@@ -161,22 +161,23 @@ public final class Broker {
             BrokerThreads threads,
             LogDirectory directory,
             Stores stores,
-            ClusterMetadata metadata,
-            Standing standing,
+            MetadataCache metadata,
+            Lease standing,
             BoundedLog log,
             long fetchNotesBytesMax) {
         this.config = config;
         this.ports = ports;
         this.stores = stores;
-        this.figures = new BrokerFigures(ports.clock());
-        this.threads = threads.withReaders(figures.measured(threads.readers()));
+        this.metrics = new ConnectionMetrics(ports.clock());
+        this.threads = threads.withReaders(metrics.timed(threads.readers()));
         this.metadata = metadata;
-        this.fetchNotesBytesMax = fetchNotesBytesMax;
+        this.fetchSessionBytesMax = fetchNotesBytesMax;
         BrokerSettings settings = config.settings();
-        this.liveSettings = new LiveSettings(settings, config.nodeId(), this::settingsChanged);
-        this.upkeep = new PartitionUpkeep(config, ports, stores, standing, threads, directory, liveSettings);
-        this.description =
-                new NodeDescription(config.nodeId(), upkeep.contents().path());
+        this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
+        this.partitionServices =
+                new PartitionServices(config, ports, stores, standing, threads, directory, liveSettings);
+        this.description = new NodeDescription(
+                config.nodeId(), partitionServices.contents().path());
         this.groups = new GroupCoordinator(
                 config.nodeId(),
                 CoordinatorSettings.of(settings),
@@ -209,18 +210,18 @@ public final class Broker {
     }
 
     /** The replicas that this node has. */
-    Partitions partitions() {
-        return upkeep.partitions();
+    ReplicaManager partitions() {
+        return partitionServices.partitions();
     }
 
     /** Begins to follow the metadata; must be called before the follower is started. */
     public void start() {
-        upkeep.watchDisk();
+        partitionServices.startDiskMonitor();
         // The settings first: what topics do not set themselves comes from them.
         metadata.addListener(liveSettings::apply);
-        metadata.addListener(upkeep.partitions()::apply);
-        metadata.addListener(upkeep.recoveryReporter()::apply);
-        upkeep.start();
+        metadata.addListener(partitionServices.partitions()::apply);
+        metadata.addListener(partitionServices.recoveryReporter()::apply);
+        partitionServices.start();
     }
 
     /**
@@ -229,8 +230,8 @@ public final class Broker {
      * @param brokerEpoch of this node's registration at the moment of the call; any thread asks
      * @param peers told what is seen of other nodes
      */
-    public void startReplication(PeerNetwork network, LongSupplier brokerEpoch, PeerWatch peers) {
-        Surroundings world = new Surroundings(
+    public void startReplication(PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers) {
+        FetcherContext world = new FetcherContext(
                 config.nodeId(),
                 brokerEpoch,
                 metadata::image,
@@ -247,7 +248,7 @@ public final class Broker {
                         metadata::image,
                         config.nodeId(),
                         ports.clock()));
-        Replication started = new Replication(upkeep.partitions(), world);
+        ReplicaFetcherManager started = new ReplicaFetcherManager(partitionServices.partitions(), world);
         replication = started;
         metadata.addListener(started::apply);
         started.start();
@@ -258,10 +259,15 @@ public final class Broker {
      *
      * @return to be told what this node sees of its peers
      */
-    public PeerWatch takePart(Membership membership) {
-        ClusterDuties started = new ClusterDuties(
-                membership, stores.leadership(), metadata, liveSettings, ports, version -> served(version, List.of()));
-        duties = started;
+    public PeerObserver startElections(Membership membership) {
+        ElectionTasks started = new ElectionTasks(
+                membership,
+                stores.leadership(),
+                metadata,
+                liveSettings,
+                ports,
+                version -> awaitServed(version, List.of()));
+        electionTasks = started;
         started.start();
         return started.peerWatch();
     }
@@ -270,25 +276,25 @@ public final class Broker {
      * Prepares a stop by plan, while the listeners still serve: has others lead what this node leads, and takes part in no
      * elections any more. Never fails, and takes no longer than {@code limit}; a node that is alone has nothing to wait for.
      */
-    public CompletionStage<Void> handOver(Duration limit) {
-        ClusterDuties mine = duties;
-        return mine == null ? CompletableFuture.completedFuture(null) : mine.handOver(limit);
+    public CompletionStage<Void> controlledShutdown(Duration limit) {
+        ElectionTasks mine = electionTasks;
+        return mine == null ? CompletableFuture.completedFuture(null) : mine.controlledShutdown(limit);
     }
 
     private void settingsChanged(BrokerSettings before, BrokerSettings now) {
-        upkeep.settingsChanged(before, now);
+        partitionServices.settingsChanged(before, now);
     }
 
     /** Completes when everything that the metadata assigned to this node up to {@code version} is served. */
-    public CompletionStage<Void> served(long version) {
+    public CompletionStage<Void> awaitServed(long version) {
         return metadata.awaitVersion(version)
-                .thenCompose(seen -> upkeep.partitions().settled());
+                .thenCompose(seen -> partitionServices.partitions().settled());
     }
 
-    /** Like {@link #served(long)}, but waits only for the logs of the named topics. */
-    private CompletionStage<Void> served(long version, Collection<String> topics) {
+    /** Like {@link #awaitServed(long)}, but waits only for the logs of the named topics. */
+    private CompletionStage<Void> awaitServed(long version, Collection<String> topics) {
         return metadata.awaitVersion(version)
-                .thenCompose(seen -> upkeep.partitions().settled(topics));
+                .thenCompose(seen -> partitionServices.partitions().settled(topics));
     }
 
     /**
@@ -300,11 +306,11 @@ public final class Broker {
      *     try again
      */
     public CompletionStage<Void> startGroups(LongSupplier brokerEpoch, BooleanSupplier mayDepose) {
-        CompletionStage<Void> loaded = groups.start(
-                new MetadataCluster(config.nodeId(), metadata::image, brokerEpoch, mayDepose, this::isCutOff));
+        CompletionStage<Void> loaded = groups.start(new MetadataCoordinatorCluster(
+                config.nodeId(), metadata::image, brokerEpoch, mayDepose, this::mayBeFenced));
         metadata.addListener((previous, next, delta) -> {
             if (!delta.nodes().isEmpty()) {
-                groups.nodesChanged();
+                groups.onNodesChanged();
             }
         });
         return loaded;
@@ -317,21 +323,21 @@ public final class Broker {
     }
 
     /** Whether others may have taken this node's place without its knowledge. */
-    boolean isCutOff() {
-        ClusterDuties mine = duties;
-        return mine != null && mine.isCutOff();
+    boolean mayBeFenced() {
+        ElectionTasks mine = electionTasks;
+        return mine != null && mine.mayBeFenced();
     }
 
     /** Whether somebody has said that this node was deposed, and it could not register anew yet. */
-    boolean isTakenForDead() {
-        ClusterDuties mine = duties;
-        return mine != null && mine.isTakenForDead();
+    boolean isKnownFenced() {
+        ElectionTasks mine = electionTasks;
+        return mine != null && mine.isKnownFenced();
     }
 
     /** Whether clients that reach this node are to turn to others, which may have taken its place. */
-    boolean sendsClientsAway() {
-        ClusterDuties mine = duties;
-        return mine != null && mine.sendsClientsAway();
+    boolean shouldDisconnectClients() {
+        ElectionTasks mine = electionTasks;
+        return mine != null && mine.shouldDisconnectClients();
     }
 
     /**
@@ -347,9 +353,9 @@ public final class Broker {
         description.addClientListener(name, host, port);
         TcpServer.Settings settings = new TcpServer.Settings(
                 host, port, config.eventLoops(), () -> liveSettings.get().maxConnections(), BACKLOG);
-        return figures.counted(
+        return metrics.register(
                 ListenerKind.CLIENT,
-                new KafkaListener(vertx, name, ListenerKind.CLIENT, settings, connections, apis(), figures.requests()));
+                new KafkaListener(vertx, name, ListenerKind.CLIENT, settings, connections, apis(), metrics.requests()));
     }
 
     /** The listener for the other nodes, not started yet. What bounds clients' connections does not count here. */
@@ -357,42 +363,42 @@ public final class Broker {
         description.addPeerListener(name, host, port);
         TcpServer.Settings settings =
                 new TcpServer.Settings(host, port, config.eventLoops(), PEER_CONNECTIONS_MAX, BACKLOG);
-        return figures.counted(
+        return metrics.register(
                 ListenerKind.PEER,
                 new KafkaListener(
-                        vertx, name, ListenerKind.PEER, settings, peerConnections, apis(), figures.requests()));
+                        vertx, name, ListenerKind.PEER, settings, peerConnections, apis(), metrics.requests()));
     }
 
     /** Has {@code trace} hear of requests from now on. */
     public void trace(RequestTrace trace) {
-        figures.requests().trace(trace);
+        metrics.requests().trace(trace);
     }
 
     /** Tells what the broker does and has done. Any thread but event loops and owners: it waits for these a little. */
     public void read(MetricSink sink) {
-        figures.read(sink, connections.budget());
-        upkeep.read(sink);
+        metrics.read(sink, connections.budget());
+        partitionServices.read(sink);
         groups.read(sink);
-        ClusterDuties mine = duties;
-        sink.value(BrokerMetrics.DEPOSED, mine == null ? 0 : mine.deposed());
+        ElectionTasks mine = electionTasks;
+        sink.value(BrokerMetrics.BROKERS_FENCED, mine == null ? 0 : mine.fencedNodeCount());
     }
 
     /** What listeners serve; with fetch sessions of its own. */
     ApiTable apis() {
-        SessionSlots fetchSessions =
-                new SessionSlots(config.settings().maxIncrementalFetchSessionCacheSlots(), fetchNotesBytesMax);
-        SessionSlots replicaSessions = new SessionSlots(PEER_CONNECTIONS_MAX, fetchNotesBytesMax);
+        FetchSessionQuota fetchSessions =
+                new FetchSessionQuota(config.settings().maxIncrementalFetchSessionCacheSlots(), fetchSessionBytesMax);
+        FetchSessionQuota replicaSessions = new FetchSessionQuota(PEER_CONNECTIONS_MAX, fetchSessionBytesMax);
         return new ServedApis(
                         config,
                         ports,
                         stores,
                         threads,
                         liveSettings,
-                        upkeep,
+                        partitionServices,
                         groups,
                         metadata::image,
-                        this::sendsClientsAway,
-                        this::served,
+                        this::shouldDisconnectClients,
+                        this::awaitServed,
                         fetchSessions,
                         replicaSessions)
                 .table(metadata.image().clusterId(), description);
@@ -400,15 +406,15 @@ public final class Broker {
 
     /** Closes the partitions once the listeners are stopped; completes when the next start has nothing to recover. */
     public CompletionStage<Void> stop(long brokerEpoch) {
-        ClusterDuties mine = duties;
+        ElectionTasks mine = electionTasks;
         if (mine != null) {
             mine.stop();
         }
         groups.close();
-        Replication following = replication;
+        ReplicaFetcherManager following = replication;
         if (following != null) {
             following.stop();
         }
-        return upkeep.stop(brokerEpoch);
+        return partitionServices.stop(brokerEpoch);
     }
 }

@@ -1,8 +1,8 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.cluster.CatchingUp;
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerNetwork;
+import io.rowlock.broker.cluster.membership.IsrReadiness;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.message.ApiVersionsRequest;
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /** What a running broker knows to be wrong with itself: one sentence for people, or null where nothing is. Thread-safe, never blocks. */
 public final class BrokerHealth {
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
-    private static final Set<String> EVERY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::", "[::]");
 
-    private final ThreadWatch threads;
-    private final CatchingUp catchingUp;
-    private final BooleanSupplier takenForDead;
+    private final ThreadWatchdog threads;
+    private final IsrReadiness catchingUp;
+    private final BooleanSupplier fenced;
     private final PeerNetwork network;
     private final List<RunningBroker.Address> listeners;
 
@@ -33,31 +33,31 @@ public final class BrokerHealth {
      * @param listeners where clients connect
      */
     BrokerHealth(
-            ThreadWatch threads,
-            CatchingUp catchingUp,
+            ThreadWatchdog threads,
+            IsrReadiness catchingUp,
             BooleanSupplier takenForDead,
             PeerNetwork network,
             List<RunningBroker.Address> listeners) {
         this.threads = threads;
         this.catchingUp = catchingUp;
-        this.takenForDead = takenForDead;
+        this.fenced = takenForDead;
         this.network = network;
         this.listeners = List.copyOf(listeners);
     }
 
     /** A thread that others wait for has hung for longer than {@code limit}, which only a restart ends. */
-    public @Nullable String stuck(Duration limit) {
-        return threads.stuck(limit);
+    public @Nullable String stuckThread(Duration limit) {
+        return threads.stuckThread(limit);
     }
 
     /** Replicas of this node have not caught up with their leaders since it registered. */
-    public @Nullable String behind() {
-        return catchingUp.missing();
+    public @Nullable String laggingReplicas() {
+        return catchingUp.notReadyReason();
     }
 
     /** PostgreSQL is away for this node alone. That it is away for all is nothing wrong here, nor that no other node answers. */
-    public @Nullable String cutOff() {
-        return takenForDead.getAsBoolean()
+    public @Nullable String isolation() {
+        return fenced.getAsBoolean()
                 ? "this node does not reach PostgreSQL, and the others have taken it for dead"
                 : null;
     }
@@ -66,18 +66,18 @@ public final class BrokerHealth {
      * Clients that connect get no answer. Completes within seconds, unless the event loop hangs on which this node connects to
      * itself; never fails.
      */
-    public CompletionStage<@Nullable String> unanswered() {
+    public CompletionStage<@Nullable String> unresponsiveListener() {
         CompletableFuture<@Nullable String> result = CompletableFuture.completedFuture(null);
         for (RunningBroker.Address listener : listeners) {
-            result = result.thenCombine(ask(listener), (first, second) -> first == null ? second : first);
+            result = result.thenCombine(probe(listener), (first, second) -> first == null ? second : first);
         }
         return result;
     }
 
-    private CompletableFuture<@Nullable String> ask(RunningBroker.Address listener) {
-        String host = EVERY_ADDRESS.contains(listener.host()) ? "localhost" : listener.host();
-        return network.connect(host, listener.port(), ANSWER_MAX)
-                .thenCompose(BrokerHealth::ask)
+    private CompletableFuture<@Nullable String> probe(RunningBroker.Address listener) {
+        String host = WILDCARD_HOSTS.contains(listener.host()) ? "localhost" : listener.host();
+        return network.connect(host, listener.port(), PROBE_TIMEOUT)
+                .thenCompose(BrokerHealth::probe)
                 .handle((answer, failure) -> failure == null
                         ? null
                         : "the listener " + listener.name() + " does not answer: "
@@ -85,9 +85,9 @@ public final class BrokerHealth {
                 .toCompletableFuture();
     }
 
-    private static CompletionStage<ApiMessage> ask(PeerConnection connection) {
+    private static CompletionStage<ApiMessage> probe(PeerConnection connection) {
         return connection
-                .send(ApiKey.API_VERSIONS, ApiKey.API_VERSIONS.lowestVersion(), new ApiVersionsRequest(), ANSWER_MAX)
+                .send(ApiKey.API_VERSIONS, ApiKey.API_VERSIONS.lowestVersion(), new ApiVersionsRequest(), PROBE_TIMEOUT)
                 .whenComplete((answer, failure) -> connection.close());
     }
 

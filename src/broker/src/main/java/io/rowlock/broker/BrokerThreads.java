@@ -9,22 +9,22 @@ import java.util.concurrent.Executor;
  * Where the broker's work runs, beside the event loops.
  *
  * @param owners of partitions, at least one
- * @param moments counts waits of a few milliseconds, best on the thread that asks
+ * @param shortTimers counts waits of a few milliseconds, best on the thread that asks
  * @param syncs runs syncs of files, which block
  * @param disk opens, closes, recovers and removes logs
  * @param readers reads what is no longer in memory
- * @param openers looks into produced batches, and compresses them anew: CPU work, in as many threads as may be spent on that
- * @param watcher looks at how much of the disk is free: nothing else holds it up
+ * @param validators looks into produced batches, and compresses them anew: CPU work, in as many threads as may be spent on that
+ * @param diskMonitor looks at how much of the disk is free: nothing else holds it up
  * @param cleaners compacts logs: as many threads as {@code log.cleaner.threads} says, which may change
  */
 public record BrokerThreads(
         List<OwnerExecutor> owners,
-        Scheduler moments,
+        Scheduler shortTimers,
         Executor syncs,
         Executor disk,
         Executor readers,
-        Executor openers,
-        Executor watcher,
+        Executor validators,
+        Executor diskMonitor,
         Executor cleaners) {
 
     public BrokerThreads {
@@ -32,6 +32,6 @@ public record BrokerThreads(
     }
 
     BrokerThreads withReaders(Executor others) {
-        return new BrokerThreads(owners, moments, syncs, disk, others, openers, watcher, cleaners);
+        return new BrokerThreads(owners, shortTimers, syncs, disk, others, validators, diskMonitor, cleaners);
     }
 }

@@ -1,17 +1,17 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.cluster.CatchingUp;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.Membership;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.membership.IsrReadiness;
+import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
-import io.rowlock.log.LogDirectory;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.net.CallerLoopScheduler;
 import io.rowlock.net.EventLoops;
-import io.rowlock.net.NearestTimers;
-import io.rowlock.net.TcpPeerNetwork;
-import io.rowlock.ports.HostedOwner;
+import io.rowlock.net.peer.TcpPeerNetwork;
+import io.rowlock.ports.CallerRunsOwner;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.StopGate;
@@ -34,16 +34,16 @@ public final class RunningBroker {
 
     private static final System.Logger LOG = System.getLogger(RunningBroker.class.getName());
     /** An event loop that an owner's work holds up for so long meets a disk that stalls: it is then left alone for a while. */
-    private static final Duration HELD_UP = Duration.ofMillis(50);
+    private static final Duration STALL_THRESHOLD = Duration.ofMillis(50);
 
-    private static final Duration LEAVE_ALONE = Duration.ofSeconds(5);
+    private static final Duration STALL_BACKOFF = Duration.ofSeconds(5);
 
     /** For how long a stop waits until others lead what this node led. */
-    private static final Duration HAND_OVER_MAX = Duration.ofSeconds(10);
+    private static final Duration CONTROLLED_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration ANSWERS_MAX = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_DRAIN_TIMEOUT = Duration.ofSeconds(5);
     /** For how long the start waits for groups to be loaded. */
-    private static final Duration GROUPS_MAX = Duration.ofSeconds(2);
+    private static final Duration GROUP_LOAD_TIMEOUT = Duration.ofSeconds(2);
 
     /** Syncs wait for the disk and not for a processor, and a disk takes several at once. */
     private static final int SYNC_THREADS = 16;
@@ -55,12 +55,8 @@ public final class RunningBroker {
      * @param membership joined; kept by the caller, who stops the broker when another process has its node id
      * @param metadata shows the node's registration, or will once it is started
      */
-    public record World(
-            Vertx vertx,
-            LogDirectory directory,
-            Broker.Stores stores,
-            Membership membership,
-            ClusterMetadata metadata) {}
+    public record Dependencies(
+            Vertx vertx, LogDirectory directory, Broker.Stores stores, Membership membership, MetadataCache metadata) {}
 
     /**
      * Where to listen.
@@ -74,16 +70,17 @@ public final class RunningBroker {
     /** For timers and metrics, whose threads outlive the broker's. */
     private final StopGate gate = new StopGate();
 
-    private final World world;
+    private final Dependencies dependencies;
     private final Broker broker;
-    private final ThreadWatch watch;
+    private final ThreadWatchdog watch;
     private final BrokerHealth health;
-    private @Nullable CutOffWatch cutOffWatch;
+    private @Nullable IsolationMonitor isolationMonitor;
 
-    private RunningBroker(Broker.Config config, Broker.Ports ports, World world, List<Address> clients) {
-        this.world = world;
-        BrokerThreads workers = threads(config, gate.guard(new NearestTimers(world.vertx(), ports.scheduler())));
-        this.watch = new ThreadWatch(ports.clock(), ports.scheduler(), EventLoops.of(world.vertx()), workers.owners());
+    private RunningBroker(Broker.Config config, Broker.Ports ports, Dependencies world, List<Address> clients) {
+        this.dependencies = world;
+        BrokerThreads workers = threads(config, gate.guard(new CallerLoopScheduler(world.vertx(), ports.scheduler())));
+        this.watch =
+                new ThreadWatchdog(ports.clock(), ports.scheduler(), EventLoops.of(world.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
                 new Broker.Ports(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),
@@ -91,19 +88,19 @@ public final class RunningBroker {
                 world.directory(),
                 world.stores(),
                 world.metadata(),
-                Broker.Standing.of(world.membership()));
+                Broker.Lease.of(world.membership()));
         this.health = new BrokerHealth(
                 watch,
-                new CatchingUp(
+                new IsrReadiness(
                         config.nodeId(), world.metadata()::image, world.membership()::brokerEpoch, broker::isOffline),
-                broker::isTakenForDead,
+                broker::isKnownFenced,
                 network(config, ports, "rowlock-health"),
                 clients);
     }
 
     private TcpPeerNetwork network(Broker.Config config, Broker.Ports ports, String clientId) {
         return new TcpPeerNetwork(
-                world.vertx(), ports.clock(), FetcherLimits.answerBytesMax(config.settings()), clientId);
+                dependencies.vertx(), ports.clock(), FetcherLimits.responseBytesMax(config.settings()), clientId);
     }
 
     /** What is wrong with it, from the return of {@link #start} to the call of {@link #stop}. */
@@ -120,7 +117,7 @@ public final class RunningBroker {
     public void read(MetricSink sink) {
         gate.run(() -> {
             broker.read(sink);
-            world.membership().read(sink);
+            dependencies.membership().read(sink);
             watch.read(sink);
         });
     }
@@ -129,10 +126,10 @@ public final class RunningBroker {
      * Opens the logs and the listeners; returns once clients are served. If it throws, it has closed all that it opened.
      *
      * @param peers where other nodes connect; a broker without such an address is alone, and follows and elects nobody
-     * @throws io.rowlock.net.ListenException if an address cannot be listened on
+     * @throws io.rowlock.net.server.ListenException if an address cannot be listened on
      */
     public static RunningBroker start(
-            Broker.Config config, Broker.Ports ports, World world, List<Address> peers, List<Address> clients)
+            Broker.Config config, Broker.Ports ports, Dependencies world, List<Address> peers, List<Address> clients)
             throws Exception {
         RunningBroker started = new RunningBroker(config, ports, world, clients);
         try {
@@ -146,8 +143,8 @@ public final class RunningBroker {
 
     private void serve(Broker.Config config, Broker.Ports ports, List<Address> peers, List<Address> clients)
             throws Exception {
-        Vertx vertx = world.vertx();
-        Membership member = world.membership();
+        Vertx vertx = dependencies.vertx();
+        Membership member = dependencies.membership();
         broker.start();
         // Others may connect as soon as the registration tells them where, and take a refusal for the end of this
         // process.
@@ -158,21 +155,22 @@ public final class RunningBroker {
             broker.startReplication(
                     network(config, ports, "rowlock-node-" + config.nodeId()),
                     member::brokerEpoch,
-                    broker.takePart(member));
+                    broker.startElections(member));
         }
-        await(broker.served(member.registered().version()));
+        await(broker.awaitServed(member.registered().version()));
         awaitGroups(broker.startGroups(member::brokerEpoch, member::isSteady));
         watch.start();
         List<KafkaListener> toClients = new ArrayList<>();
         for (Address client : clients) {
             toClients.add(open(broker.listener(vertx, client.name(), client.host(), client.port())));
         }
-        CutOffWatch watching = new CutOffWatch(broker::sendsClientsAway, () -> sendAway(toClients), ports.scheduler());
-        cutOffWatch = watching;
+        IsolationMonitor watching = new IsolationMonitor(
+                broker::shouldDisconnectClients, () -> disconnectClients(toClients), ports.scheduler());
+        isolationMonitor = watching;
         watching.start();
     }
 
-    private static void sendAway(List<KafkaListener> toClients) {
+    private static void disconnectClients(List<KafkaListener> toClients) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "Others may have taken this node's place: clients' connections are ended, so that they turn to other nodes");
@@ -188,7 +186,7 @@ public final class RunningBroker {
     /** Clients can wait for their groups as well as this node: it serves everything else meanwhile. */
     private static void awaitGroups(CompletionStage<Void> loaded) throws Exception {
         try {
-            loaded.toCompletableFuture().get(GROUPS_MAX.toMillis(), TimeUnit.MILLISECONDS);
+            loaded.toCompletableFuture().get(GROUP_LOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             LOG.log(System.Logger.Level.WARNING, "Groups are still being loaded; their members are told to wait");
         }
@@ -198,7 +196,8 @@ public final class RunningBroker {
         int processors = config.eventLoops();
         List<OwnerExecutor> owners = new ArrayList<>();
         for (int i = 0; i < Math.max(1, processors / 2); i++) {
-            HostedOwner owner = new HostedOwner("rowlock-owner-" + i, HELD_UP, LEAVE_ALONE, RunningBroker::uncaught);
+            CallerRunsOwner owner =
+                    new CallerRunsOwner("rowlock-owner-" + i, STALL_THRESHOLD, STALL_BACKOFF, RunningBroker::uncaught);
             owners.add(owner);
             threads.add(owner);
         }
@@ -231,17 +230,17 @@ public final class RunningBroker {
     /** Hands over to other nodes, closes the listeners and the logs; returns once everything acknowledged is safe. */
     public void stop() throws Exception {
         watch.stop();
-        CutOffWatch watching = cutOffWatch;
+        IsolationMonitor watching = isolationMonitor;
         if (watching != null) {
             watching.close();
         }
-        await(broker.handOver(HAND_OVER_MAX));
+        await(broker.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT));
         await(broker.stopGroups());
         for (KafkaListener listener : listeners) {
-            await(listener.stop(ANSWERS_MAX));
+            await(listener.stop(RESPONSE_DRAIN_TIMEOUT));
         }
         listeners.clear();
-        await(broker.stop(world.membership().brokerEpoch()));
+        await(broker.stop(dependencies.membership().brokerEpoch()));
         gate.close();
         // A pool hands its results to owners, so that owners end last.
         for (int i = threads.size() - 1; i >= 0; i--) {

@@ -2,12 +2,12 @@ package io.rowlock.broker;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.api.DisconnectWhenIsolated;
 import io.rowlock.broker.api.InitProducerIdHandler;
 import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
-import io.rowlock.broker.api.OnlyWhileConnected;
-import io.rowlock.broker.api.ProducerIds;
+import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.configs.AlterConfigsHandler;
 import io.rowlock.broker.api.configs.ConfigAlterer;
 import io.rowlock.broker.api.configs.DescribeConfigsHandler;
@@ -15,8 +15,8 @@ import io.rowlock.broker.api.configs.IncrementalAlterConfigsHandler;
 import io.rowlock.broker.api.configs.ListConfigResourcesHandler;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.fetch.FetchHandler;
+import io.rowlock.broker.api.fetch.FetchSessionQuota;
 import io.rowlock.broker.api.fetch.ReplicaFetchHandler;
-import io.rowlock.broker.api.fetch.SessionSlots;
 import io.rowlock.broker.api.group.DeleteGroupsHandler;
 import io.rowlock.broker.api.group.DescribeGroupsHandler;
 import io.rowlock.broker.api.group.FindCoordinatorHandler;
@@ -33,9 +33,9 @@ import io.rowlock.broker.api.metadata.DescribeTopicPartitionsHandler;
 import io.rowlock.broker.api.metadata.MetadataHandler;
 import io.rowlock.broker.api.offsets.DeleteRecordsHandler;
 import io.rowlock.broker.api.offsets.ListOffsetsHandler;
-import io.rowlock.broker.api.produce.AwaitedFollowers;
-import io.rowlock.broker.api.produce.BatchOpener;
+import io.rowlock.broker.api.produce.BatchValidationPool;
 import io.rowlock.broker.api.produce.ProduceHandler;
+import io.rowlock.broker.api.produce.ReplicationCheck;
 import io.rowlock.broker.api.replicas.AlterPartitionReassignmentsHandler;
 import io.rowlock.broker.api.replicas.AlterReplicaLogDirsHandler;
 import io.rowlock.broker.api.replicas.DescribeLogDirsHandler;
@@ -50,14 +50,14 @@ import io.rowlock.broker.api.topics.PartitionAdder;
 import io.rowlock.broker.api.topics.ServedTopics;
 import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.api.topics.TopicDeleter;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataStore;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.partition.DirectoryContents;
-import io.rowlock.broker.partition.Partitions;
-import io.rowlock.broker.partition.ReplicationThrottle;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.reporting.DirectoryContents;
+import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ApiKey;
@@ -74,15 +74,15 @@ final class ServedApis {
     private final Broker.Ports ports;
     private final Broker.Stores stores;
     private final BrokerThreads threads;
-    private final LiveSettings liveSettings;
-    private final PartitionUpkeep upkeep;
-    private final Partitions partitions;
+    private final DynamicBrokerSettings liveSettings;
+    private final PartitionServices partitionServices;
+    private final ReplicaManager partitions;
     private final GroupCoordinator groups;
     private final Supplier<MetadataImage> image;
-    private final BooleanSupplier sendsClientsAway;
+    private final BooleanSupplier shouldDisconnectClients;
     private final ServedTopics served;
-    private final SessionSlots fetchSessions;
-    private final SessionSlots replicaSessions;
+    private final FetchSessionQuota fetchSessions;
+    private final FetchSessionQuota replicaSessions;
     private final ApiTable.Builder apis = new ApiTable.Builder();
 
     /**
@@ -96,24 +96,24 @@ final class ServedApis {
             Broker.Ports ports,
             Broker.Stores stores,
             BrokerThreads threads,
-            LiveSettings liveSettings,
-            PartitionUpkeep upkeep,
+            DynamicBrokerSettings liveSettings,
+            PartitionServices upkeep,
             GroupCoordinator groups,
             Supplier<MetadataImage> image,
             BooleanSupplier sendsClientsAway,
             ServedTopics served,
-            SessionSlots fetchSessions,
-            SessionSlots replicaSessions) {
+            FetchSessionQuota fetchSessions,
+            FetchSessionQuota replicaSessions) {
         this.config = config;
         this.ports = ports;
         this.stores = stores;
         this.threads = threads;
         this.liveSettings = liveSettings;
-        this.upkeep = upkeep;
+        this.partitionServices = upkeep;
         this.partitions = upkeep.partitions();
         this.groups = groups;
         this.image = image;
-        this.sendsClientsAway = sendsClientsAway;
+        this.shouldDisconnectClients = sendsClientsAway;
         this.served = served;
         this.fetchSessions = fetchSessions;
         this.replicaSessions = replicaSessions;
@@ -131,29 +131,29 @@ final class ServedApis {
         return apis.build(clusterId, config.nodeId());
     }
 
-    private void forClients(ApiKey key, ApiHandler<?, ?> handler) {
+    private void serveClientApi(ApiKey key, ApiHandler<?, ?> handler) {
         apis.serve(key, handler, ListenerKind.CLIENT);
     }
 
-    /** As {@link #forClients}, for what clients do with the answer: they turn to the nodes that it names. */
-    private void forGuidance(ApiKey key, ApiHandler<?, ?> handler) {
-        forClients(key, new OnlyWhileConnected<>(handler, request -> sendsClientsAway.getAsBoolean()));
+    /** As {@link #serveClientApi}, for what clients do with the answer: they turn to the nodes that it names. */
+    private void serveDiscoveryApi(ApiKey key, ApiHandler<?, ?> handler) {
+        serveClientApi(key, new DisconnectWhenIsolated<>(handler, request -> shouldDisconnectClients.getAsBoolean()));
     }
 
     private void serveRecords() {
         BrokerSettings settings = config.settings();
-        BatchOpener opener = new BatchOpener(threads.openers(), ports.clock());
+        BatchValidationPool opener = new BatchValidationPool(threads.validators(), ports.clock());
         LeaderHints hints = new LeaderHints(image);
-        AwaitedFollowers followers = new AwaitedFollowers(image);
+        ReplicationCheck followers = new ReplicationCheck(image);
         ProduceHandler produce = new ProduceHandler(partitions, ports.clock(), opener, settings.validatesEveryRecord());
-        forClients(
+        serveClientApi(
                 ApiKey.PRODUCE,
-                new OnlyWhileConnected<>(
-                        hints.inProduce(produce),
-                        request -> sendsClientsAway.getAsBoolean() && followers.areAwaited(request)));
-        forClients(
+                new DisconnectWhenIsolated<>(
+                        hints.wrapProduce(produce),
+                        request -> shouldDisconnectClients.getAsBoolean() && followers.waitsForFollowers(request)));
+        serveClientApi(
                 ApiKey.FETCH,
-                hints.inFetch(new FetchHandler(
+                hints.wrapFetch(new FetchHandler(
                         partitions,
                         threads.readers(),
                         ports.random(),
@@ -162,15 +162,16 @@ final class ServedApis {
                         image,
                         config.nodeId(),
                         settings.replication().nearestRead())));
-        forClients(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()));
-        forClients(ApiKey.DELETE_RECORDS, new DeleteRecordsHandler(partitions, upkeep.logStarts()));
-        forClients(ApiKey.INIT_PRODUCER_ID, new InitProducerIdHandler(new ProducerIds(stores.metadata())));
-        forClients(ApiKey.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(partitions));
+        serveClientApi(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()));
+        serveClientApi(ApiKey.DELETE_RECORDS, new DeleteRecordsHandler(partitions, partitionServices.logStarts()));
+        serveClientApi(ApiKey.INIT_PRODUCER_ID, new InitProducerIdHandler(new ProducerIdAllocator(stores.metadata())));
+        serveClientApi(ApiKey.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(partitions));
     }
 
     private void serveCluster() {
-        forGuidance(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(image, config.settings()));
-        forGuidance(ApiKey.DESCRIBE_CLUSTER, new DescribeClusterHandler(image, config.nodeId()));
+        serveDiscoveryApi(
+                ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(image, config.settings()));
+        serveDiscoveryApi(ApiKey.DESCRIBE_CLUSTER, new DescribeClusterHandler(image, config.nodeId()));
     }
 
     private void serveTopics() {
@@ -178,16 +179,16 @@ final class ServedApis {
         RandomSource random = ports.random();
         BrokerSettings settings = config.settings();
         MetadataStore store = stores.metadata();
-        Supplier<@Nullable String> shortage = upkeep.diskReserve()::shortage;
+        Supplier<@Nullable String> shortage = partitionServices.diskReserve()::lowSpaceMessage;
         TopicCreator creator = new TopicCreator(
-                store, served, clock, shortage, upkeep.contents().ignoresCase());
+                store, served, clock, shortage, partitionServices.contents().ignoresCase());
         TopicDeleter deleter = new TopicDeleter(store, served, creator, clock);
         PartitionAdder adder = new PartitionAdder(store, image, served, clock, random, shortage);
         AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, random);
-        forGuidance(ApiKey.METADATA, new MetadataHandler(image, config.nodeId(), autoCreation));
-        forClients(ApiKey.CREATE_TOPICS, new CreateTopicsHandler(image, liveSettings, creator, clock, random));
-        forClients(ApiKey.CREATE_PARTITIONS, new CreatePartitionsHandler(adder));
-        forClients(ApiKey.DELETE_TOPICS, new DeleteTopicsHandler(image, settings, deleter));
+        serveDiscoveryApi(ApiKey.METADATA, new MetadataHandler(image, config.nodeId(), autoCreation));
+        serveClientApi(ApiKey.CREATE_TOPICS, new CreateTopicsHandler(image, liveSettings, creator, clock, random));
+        serveClientApi(ApiKey.CREATE_PARTITIONS, new CreatePartitionsHandler(adder));
+        serveClientApi(ApiKey.DELETE_TOPICS, new DeleteTopicsHandler(image, settings, deleter));
     }
 
     /** Completes when this node has applied that metadata version, without waiting for logs to open. */
@@ -198,39 +199,40 @@ final class ServedApis {
     private void serveConfigs(NodeDescription node) {
         ConfigAlterer alterer = new ConfigAlterer(
                 stores.metadata(), image, this::applied, config.settings(), config.nodeId(), ports.logLevels());
-        forClients(ApiKey.DESCRIBE_CONFIGS, new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
-        forClients(ApiKey.ALTER_CONFIGS, new AlterConfigsHandler(alterer));
-        forClients(ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(alterer));
-        forClients(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(image));
+        serveClientApi(
+                ApiKey.DESCRIBE_CONFIGS, new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
+        serveClientApi(ApiKey.ALTER_CONFIGS, new AlterConfigsHandler(alterer));
+        serveClientApi(ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(alterer));
+        serveClientApi(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(image));
     }
 
     private void serveGroups() {
         int metadataMax = config.settings().groups().offsetMetadataMax();
-        forGuidance(ApiKey.FIND_COORDINATOR, new FindCoordinatorHandler(groups, image));
-        forClients(ApiKey.JOIN_GROUP, new JoinGroupHandler(groups));
-        forClients(ApiKey.SYNC_GROUP, new SyncGroupHandler(groups));
-        forClients(ApiKey.HEARTBEAT, new HeartbeatHandler(groups));
-        forClients(ApiKey.LEAVE_GROUP, new LeaveGroupHandler(groups));
-        forClients(ApiKey.DESCRIBE_GROUPS, new DescribeGroupsHandler(groups));
-        forClients(ApiKey.LIST_GROUPS, new ListGroupsHandler(groups));
-        forClients(ApiKey.DELETE_GROUPS, new DeleteGroupsHandler(groups));
-        forClients(ApiKey.OFFSET_COMMIT, new OffsetCommitHandler(groups, image, metadataMax));
-        forClients(ApiKey.OFFSET_FETCH, new OffsetFetchHandler(groups, image));
-        forClients(ApiKey.OFFSET_DELETE, new OffsetDeleteHandler(groups, image));
+        serveDiscoveryApi(ApiKey.FIND_COORDINATOR, new FindCoordinatorHandler(groups, image));
+        serveClientApi(ApiKey.JOIN_GROUP, new JoinGroupHandler(groups));
+        serveClientApi(ApiKey.SYNC_GROUP, new SyncGroupHandler(groups));
+        serveClientApi(ApiKey.HEARTBEAT, new HeartbeatHandler(groups));
+        serveClientApi(ApiKey.LEAVE_GROUP, new LeaveGroupHandler(groups));
+        serveClientApi(ApiKey.DESCRIBE_GROUPS, new DescribeGroupsHandler(groups));
+        serveClientApi(ApiKey.LIST_GROUPS, new ListGroupsHandler(groups));
+        serveClientApi(ApiKey.DELETE_GROUPS, new DeleteGroupsHandler(groups));
+        serveClientApi(ApiKey.OFFSET_COMMIT, new OffsetCommitHandler(groups, image, metadataMax));
+        serveClientApi(ApiKey.OFFSET_FETCH, new OffsetFetchHandler(groups, image));
+        serveClientApi(ApiKey.OFFSET_DELETE, new OffsetDeleteHandler(groups, image));
     }
 
     private void serveReplicas() {
-        DirectoryContents contents = upkeep.contents();
-        forClients(ApiKey.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(contents, threads.readers()));
-        forClients(ApiKey.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(partitions, contents));
-        forClients(
+        DirectoryContents contents = partitionServices.contents();
+        serveClientApi(ApiKey.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(contents, threads.readers()));
+        serveClientApi(ApiKey.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(partitions, contents));
+        serveClientApi(
                 ApiKey.DESCRIBE_PRODUCERS,
                 new DescribeProducersHandler(image, partitions, DescribeProducersHandler.PRODUCERS_MAX));
-        forClients(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(image, stores.leadership()));
-        forClients(
+        serveClientApi(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(image, stores.leadership()));
+        serveClientApi(
                 ApiKey.ALTER_PARTITION_REASSIGNMENTS,
                 new AlterPartitionReassignmentsHandler(image, stores.leadership(), this::applied));
-        forClients(ApiKey.LIST_PARTITION_REASSIGNMENTS, new ListPartitionReassignmentsHandler(image));
+        serveClientApi(ApiKey.LIST_PARTITION_REASSIGNMENTS, new ListPartitionReassignmentsHandler(image));
     }
 
     private void serveFollowers() {

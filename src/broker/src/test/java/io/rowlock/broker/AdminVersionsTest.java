@@ -3,8 +3,8 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

@@ -11,15 +11,15 @@ public final class BrokerAccess {
 
     /** Whether it knows that others may have taken its place. */
     public static boolean isCutOff(Broker broker) {
-        return broker.isCutOff();
+        return broker.mayBeFenced();
     }
 
     public static boolean isTakenForDead(Broker broker) {
-        return broker.isTakenForDead();
+        return broker.isKnownFenced();
     }
 
     public static boolean sendsClientsAway(Broker broker) {
-        return broker.sendsClientsAway();
+        return broker.shouldDisconnectClients();
     }
 
     /** What its listeners serve. */

@@ -1,23 +1,23 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.api.configs.MapLogLevels;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.Membership;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.RegistrationResult;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.group.GroupStore;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.wire.KafkaListener;
-import io.rowlock.log.LogDirectory;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.BoundedLog;
-import io.rowlock.net.TcpPeerNetwork;
+import io.rowlock.net.peer.TcpPeerNetwork;
+import io.rowlock.ports.CallerRunsOwner;
 import io.rowlock.ports.Disk;
-import io.rowlock.ports.HostedOwner;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -56,15 +56,15 @@ public final class BrokerInProcess implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final SystemScheduler scheduler = new SystemScheduler("timers", uncaught::add);
     private final DistantTimers timers = new DistantTimers(scheduler);
-    private final List<HostedOwner> owners = List.of(owner("owner-0"), owner("owner-1"));
+    private final List<CallerRunsOwner> owners = List.of(owner("owner-0"), owner("owner-1"));
     private final ExecutorService workers = Executors.newFixedThreadPool(4);
     private final HeldSyncs syncs = new HeldSyncs(workers);
     private final LogDirectory directory;
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final Broker broker;
     private final KafkaListener listener;
     private @Nullable KafkaListener peerListener;
-    private final CuttableNetwork network;
+    private final PartitionableNetwork network;
     private final Membership membership;
     private final int port;
 
@@ -139,7 +139,7 @@ public final class BrokerInProcess implements AutoCloseable {
             endpoints.put("peer", new Endpoint("127.0.0.1", peerReservation.getLocalPort(), "PLAINTEXT"));
         }
         directory = LogDirectory.open(new LogEnvironment(disk, clock, random), data);
-        metadata = new ClusterMetadata(store, clock, scheduler, Duration.ofMillis(20));
+        metadata = new MetadataCache(store, clock, scheduler, Duration.ofMillis(20));
         membership = new Membership(
                 store,
                 clock,
@@ -154,7 +154,7 @@ public final class BrokerInProcess implements AutoCloseable {
                 directory,
                 new Broker.Stores(store, groupStore, store),
                 metadata,
-                Broker.Standing.of(membership),
+                Broker.Lease.of(membership),
                 new BoundedLog(
                         System.getLogger(KafkaListener.class.getName()),
                         clock,
@@ -162,14 +162,14 @@ public final class BrokerInProcess implements AutoCloseable {
                         Duration.ofMinutes(1)),
                 bounds.fetchNotesBytesMax());
         broker.start();
-        network = new CuttableNetwork(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId));
+        network = new PartitionableNetwork(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId));
         if (peerReservation != null) {
             peerReservation.close();
             openPeerListener(Objects.requireNonNull(endpoints.get("peer")).port());
-            broker.startReplication(network, membership::brokerEpoch, broker.takePart(membership));
+            broker.startReplication(network, membership::brokerEpoch, broker.startElections(membership));
         }
         metadata.start();
-        Wait.result(broker.served(membership.registered().version()));
+        Wait.result(broker.awaitServed(membership.registered().version()));
         Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
         listener = broker.listener(vertx, "client", "127.0.0.1", port);
         clientReservation.close();
@@ -236,7 +236,7 @@ public final class BrokerInProcess implements AutoCloseable {
 
     /** Returns once all that the metadata assigned to this node up to {@code version} is served. */
     void awaitServed(long version) {
-        Wait.result(broker.served(version));
+        Wait.result(broker.awaitServed(version));
     }
 
     Vertx vertx() {
@@ -266,8 +266,8 @@ public final class BrokerInProcess implements AutoCloseable {
         return uncaught;
     }
 
-    private HostedOwner owner(String name) {
-        return new HostedOwner(name, Duration.ofMillis(50), Duration.ofSeconds(5), uncaught::add);
+    private CallerRunsOwner owner(String name) {
+        return new CallerRunsOwner(name, Duration.ofMillis(50), Duration.ofSeconds(5), uncaught::add);
     }
 
     /** Stops as SIGTERM does. */
@@ -288,7 +288,7 @@ public final class BrokerInProcess implements AutoCloseable {
             timersEnded.complete(null);
         });
         Wait.result(timersEnded);
-        owners.forEach(HostedOwner::close);
+        owners.forEach(CallerRunsOwner::close);
         endWorkers();
         directory.close();
         Wait.result(vertx.close().toCompletionStage());
@@ -312,21 +312,21 @@ public final class BrokerInProcess implements AutoCloseable {
     /** Nothing else is expected of a membership than that it goes on, or is registered anew. */
     private final class Heard implements Membership.Listener {
         @Override
-        public void lapsed(@Nullable Throwable lastFailure) {
+        public void onLeaseExpired(@Nullable Throwable lastFailure) {
             uncaught.add(new AssertionError("the lease ran out", lastFailure));
         }
 
         @Override
-        public void restored(Duration outage) {}
+        public void onLeaseRestored(Duration outage) {}
 
         @Override
-        public void fenced(long brokerEpoch) {}
+        public void onFenced(long brokerEpoch) {}
 
         @Override
-        public void rejoined(RegistrationResult.Registered registered, Duration absence) {}
+        public void onRejoined(RegistrationResult.Registered registered, Duration absence) {}
 
         @Override
-        public void replaced() {
+        public void onReplaced() {
             uncaught.add(new AssertionError("another one has the node id"));
         }
     }

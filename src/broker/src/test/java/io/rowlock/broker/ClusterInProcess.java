@@ -1,11 +1,11 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.testkit.wait.Wait;
@@ -56,7 +56,7 @@ final class ClusterInProcess implements AutoCloseable {
 
     /** Has others lead what the node leads; it leaves the in-sync replicas until it registers anew. */
     void handOver(int id) {
-        Wait.result(store.handOver(id, node(id).brokerEpoch()));
+        Wait.result(store.beginControlledShutdown(id, node(id).brokerEpoch()));
     }
 
     Path directory(int id) {

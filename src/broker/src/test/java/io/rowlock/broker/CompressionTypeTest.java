@@ -9,7 +9,7 @@ import static io.rowlock.broker.BrokerClient.toProduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;

@@ -9,8 +9,8 @@ import static io.rowlock.broker.BrokerClient.toFetch;
 import static io.rowlock.broker.BrokerClient.toProduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;

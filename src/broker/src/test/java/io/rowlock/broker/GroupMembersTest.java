@@ -2,9 +2,9 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;

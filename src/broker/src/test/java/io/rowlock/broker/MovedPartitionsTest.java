@@ -4,11 +4,11 @@ import static io.rowlock.broker.BrokerClient.batch;
 import static io.rowlock.broker.BrokerClient.toProduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ class MovedPartitionsTest {
     private static void awaitMoved(ClusterInProcess cluster, TopicInfo topic, Integer... replicas) {
         Wait.until("it has moved", () -> {
             PartitionInfo now = cluster.partition(topic.id(), 0);
-            return !now.isMoving() && now.replicas().equals(List.of(replicas));
+            return !now.isReassigning() && now.replicas().equals(List.of(replicas));
         });
     }
 
@@ -105,7 +105,7 @@ class MovedPartitionsTest {
             awaitMoved(cluster, free, 3, 2);
             assertThat(produced(cluster, 1, topic, 5)).isTrue();
             assertThat(records(cluster, 3, topic)).isEmpty();
-            assertThat(cluster.partition(topic.id(), 0).isMoving()).isTrue();
+            assertThat(cluster.partition(topic.id(), 0).isReassigning()).isTrue();
         }
     }
 }

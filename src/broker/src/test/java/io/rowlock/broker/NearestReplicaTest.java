@@ -10,8 +10,8 @@ import static io.rowlock.broker.BrokerClient.toFetch;
 import static io.rowlock.broker.BrokerClient.toProduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;

@@ -1,7 +1,7 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.partition.Durability;
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerUnreachableException;
-import io.rowlock.net.TcpPeerNetwork;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerUnreachableException;
+import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;

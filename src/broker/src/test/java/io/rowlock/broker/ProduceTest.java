@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;

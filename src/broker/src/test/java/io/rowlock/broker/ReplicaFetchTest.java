@@ -7,12 +7,12 @@ import static io.rowlock.broker.BrokerClient.inTopic;
 import static io.rowlock.broker.BrokerClient.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

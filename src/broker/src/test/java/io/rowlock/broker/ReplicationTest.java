@@ -9,9 +9,9 @@ import static io.rowlock.broker.BrokerClient.toProduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;

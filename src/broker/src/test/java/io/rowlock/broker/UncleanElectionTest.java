@@ -4,12 +4,12 @@ import static io.rowlock.broker.BrokerClient.batch;
 import static io.rowlock.broker.BrokerClient.toProduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.ConfigChange.Decision;
-import io.rowlock.broker.cluster.ConfigResource;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class UncleanElectionTest {
         awaitLeader(other);
         assertThat(leader(topic)).isEqualTo(PartitionInfo.NO_LEADER);
         Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
-                new ConfigResource.Topic(topic.name()), (current, overrides) -> new Decision.Become(ENABLED)))));
+                new ConfigResource.Topic(topic.name()), (current, overrides) -> new Decision.Replace(ENABLED)))));
         awaitLeader(topic);
     }
 }

@@ -13,7 +13,7 @@ public enum Acks {
         this.code = (short) code;
     }
 
-    short code() {
+    public short code() {
         return code;
     }
 }

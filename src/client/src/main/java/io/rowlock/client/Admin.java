@@ -2,6 +2,12 @@ package io.rowlock.client;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.RetriableClientException;
+import io.rowlock.client.internal.RetryPolicy;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.OffsetLookup;
+import io.rowlock.client.internal.metadata.TopicCatalog;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,35 +27,35 @@ import java.util.function.Supplier;
 public final class Admin {
 
     /** As with Kafka's clients. */
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final ClientLoop loop;
     private final TopicCatalog topics;
     private final OffsetLookup offsets;
-    private final Attempts attempts;
+    private final RetryPolicy retries;
 
-    Admin(ClientConfig config, ClusterMetadata cluster, ClientLoop loop) {
+    public Admin(ClientConfig config, ClientMetadata cluster, ClientLoop loop) {
         this.loop = loop;
         this.topics = new TopicCatalog(config, cluster);
         this.offsets = new OffsetLookup(config, cluster, IsolationLevel.READ_UNCOMMITTED);
-        this.attempts = new Attempts(config, loop);
+        this.retries = new RetryPolicy(config, loop);
     }
 
     /** The names of all topics but Kafka's internal ones. */
     public Uni<Set<String>> topics() {
-        return ask("listing topics", topics::names);
+        return withRetries("listing topics", topics::names);
     }
 
     /** Those of them that exist, by name. None is created by this. */
     public Uni<Map<String, TopicDescription>> describeTopics(Collection<String> names) {
         List<String> some = List.copyOf(names);
-        return ask("describing topics", () -> topics.describe(some));
+        return withRetries("describing topics", () -> topics.describe(some));
     }
 
     /** Creates them; those that exist stay as they are. */
     public Uni<Void> createTopics(Collection<NewTopic> wanted) {
         List<NewTopic> some = List.copyOf(wanted);
-        return ask("creating topics", () -> topics.create(some));
+        return withRetries("creating topics", () -> topics.create(some));
     }
 
     /** The offset of the first record that each has, or would have. */
@@ -72,11 +78,11 @@ public final class Admin {
     }
 
     private Uni<Map<TopicPartition, Long>> offsets(Map<TopicPartition, Long> times) {
-        return ask(
+        return withRetries(
                 "looking offsets up",
                 () -> offsets.find(times).thenApply(found -> {
                     if (found.size() < times.size()) {
-                        throw new UnavailableException(
+                        throw new RetriableClientException(
                                 "no leader answered for " + (times.size() - found.size()) + " partitions", null);
                     }
                     return found.entrySet().stream()
@@ -85,10 +91,10 @@ public final class Admin {
                 }));
     }
 
-    private <T> Uni<T> ask(String what, Supplier<CompletionStage<T>> question) {
+    private <T> Uni<T> withRetries(String what, Supplier<CompletionStage<T>> question) {
         return Uni.createFrom()
-                .completionStage(
-                        () -> CompletableFuture.supplyAsync(() -> attempts.within(LIMIT, what, question), loop.loop())
-                                .thenCompose(answer -> answer));
+                .completionStage(() -> CompletableFuture.supplyAsync(
+                                () -> retries.retryWithin(TIMEOUT, what, question), loop.loop())
+                        .thenCompose(answer -> answer));
     }
 }

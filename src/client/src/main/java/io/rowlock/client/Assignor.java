@@ -34,7 +34,7 @@ public enum Assignor {
     }
 
     /** On the wire. */
-    String protocolName() {
+    public String protocolName() {
         return protocolName;
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.network.BrokerAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +37,7 @@ public record ClientConfig(
         if (bootstrapServers.isEmpty()) {
             throw new IllegalArgumentException("a client needs the address of at least one broker");
         }
-        bootstrapServers.forEach(Address::of);
+        bootstrapServers.forEach(BrokerAddress::parse);
     }
 
     /**
@@ -117,7 +118,7 @@ public record ClientConfig(
                 allowed);
     }
 
-    List<Address> bootstrap() {
-        return bootstrapServers.stream().map(Address::of).toList();
+    public List<BrokerAddress> bootstrap() {
+        return bootstrapServers.stream().map(BrokerAddress::parse).toList();
     }
 }

@@ -7,11 +7,11 @@ public class ClientException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    ClientException(String message, @Nullable Throwable cause) {
+    public ClientException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
-    ClientException(String message) {
+    public ClientException(String message) {
         this(message, null);
     }
 }

@@ -1,5 +1,10 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.consumer.AssignmentReconciler;
+import io.rowlock.client.internal.consumer.ConsumerLoop;
+import io.rowlock.client.internal.consumer.RecordQueue;
+import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -18,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Consumer {
 
-    private final Receiver receiver;
+    private final ConsumerLoop consumerLoop;
     private final AtomicBoolean subscribed = new AtomicBoolean();
 
     Consumer(
@@ -26,9 +31,9 @@ public final class Consumer {
             Subscription subscription,
             RebalanceListener listener,
             ClientConfig client,
-            ClusterMetadata cluster,
+            ClientMetadata cluster,
             ClientLoop loop) {
-        PartitionHandover.Listener telling = new PartitionHandover.Listener() {
+        AssignmentReconciler.Listener telling = new AssignmentReconciler.Listener() {
             @Override
             public Uni<Void> assigned(Set<TopicPartition> partitions) {
                 return listener.assigned(Consumer.this, partitions);
@@ -44,7 +49,7 @@ public final class Consumer {
                 return listener.lost(Consumer.this, partitions);
             }
         };
-        this.receiver = new Receiver(config, subscription, telling, client, cluster, loop);
+        this.consumerLoop = new ConsumerLoop(config, subscription, telling, client, cluster, loop);
     }
 
     /**
@@ -76,7 +81,7 @@ public final class Consumer {
                 return Multi.createFrom()
                         .failure(new IllegalStateException("a consumer's records can be subscribed to once"));
             }
-            return Multi.createFrom().publisher(subscriber -> receiver.subscribe(subscriber, next));
+            return Multi.createFrom().publisher(subscriber -> consumerLoop.subscribe(subscriber, next));
         });
     }
 
@@ -90,20 +95,20 @@ public final class Consumer {
      */
     public Uni<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         Map<TopicPartition, OffsetAndMetadata> copy = Map.copyOf(offsets);
-        return Uni.createFrom().completionStage(() -> receiver.call(() -> receiver.commit(copy)));
+        return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.commit(copy)));
     }
 
     /** What the group has committed; partitions for which that is nothing are missing. Fails as {@link #commit} does. */
     public Uni<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
         Set<TopicPartition> copy = Set.copyOf(partitions);
-        return Uni.createFrom().completionStage(() -> receiver.call(() -> receiver.committed(copy)));
+        return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.committed(copy)));
     }
 
     /** Offset of the next record to be delivered, for each assigned partition whose start is known already. */
     public Uni<Map<TopicPartition, Long>> positions() {
         return Uni.createFrom()
-                .completionStage(() -> receiver.call(() ->
-                        CompletableFuture.completedFuture(receiver.assignment().positions())));
+                .completionStage(() -> consumerLoop.call(() -> CompletableFuture.completedFuture(
+                        consumerLoop.assignment().positions())));
     }
 
     /**
@@ -112,27 +117,27 @@ public final class Consumer {
      */
     public void pause(Collection<TopicPartition> partitions) {
         List<TopicPartition> some = List.copyOf(partitions);
-        receiver.run(() -> receiver.pause(some));
+        consumerLoop.run(() -> consumerLoop.pause(some));
     }
 
     public void resume(Collection<TopicPartition> partitions) {
         List<TopicPartition> some = List.copyOf(partitions);
-        receiver.run(() -> receiver.resume(some));
+        consumerLoop.run(() -> consumerLoop.resume(some));
     }
 
     /** Goes on there; what was fetched is dropped. */
     public void seek(TopicPartition partition, StartOffset where) {
-        receiver.run(() -> receiver.seek(partition, where));
+        consumerLoop.run(() -> consumerLoop.seek(partition, where));
     }
 
     /** The partitions that this consumer has now; never changes. */
     public Set<TopicPartition> assignment() {
-        return receiver.assignment().ids();
+        return consumerLoop.assignment().ids();
     }
 
     /** Those of them that are paused; never changes. */
     public Set<TopicPartition> paused() {
-        return receiver.assignment().paused();
+        return consumerLoop.assignment().paused();
     }
 
     /**
@@ -141,6 +146,6 @@ public final class Consumer {
      * not leave: its place is kept until its session times out.
      */
     public Uni<Void> close(Duration limit) {
-        return Uni.createFrom().completionStage(() -> receiver.call(() -> receiver.close(limit)));
+        return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.close(limit)));
     }
 }

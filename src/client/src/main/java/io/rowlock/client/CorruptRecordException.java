@@ -8,7 +8,7 @@ public final class CorruptRecordException extends ClientException {
     private final transient TopicPartition partition;
     private final long offset;
 
-    CorruptRecordException(TopicPartition partition, long offset, String what) {
+    public CorruptRecordException(TopicPartition partition, long offset, String what) {
         super(partition + " cannot be read from offset " + offset + " on: " + what);
         this.partition = partition;
         this.offset = offset;

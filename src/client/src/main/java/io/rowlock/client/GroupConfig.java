@@ -73,7 +73,7 @@ public record GroupConfig(
     }
 
     /** Whether all partitions that do not move stay. */
-    boolean isCooperative() {
+    public boolean isCooperative() {
         return assignors.equals(List.of(Assignor.COOPERATIVE_STICKY));
     }
 }

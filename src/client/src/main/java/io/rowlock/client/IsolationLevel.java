@@ -29,7 +29,7 @@ public enum IsolationLevel {
     }
 
     /** On the wire. */
-    byte code() {
+    public byte code() {
         return code;
     }
 }

@@ -1,5 +1,7 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.metadata.LogPosition;
+
 /**
  * What a group commits for a partition.
  *
@@ -18,7 +20,7 @@ public record OffsetAndMetadata(long offset, int leaderEpoch, String metadata) {
 
     /** Without an epoch and a note. */
     public static OffsetAndMetadata of(long offset) {
-        return new OffsetAndMetadata(offset, Position.NO_EPOCH, "");
+        return new OffsetAndMetadata(offset, LogPosition.NO_EPOCH, "");
     }
 
     /** That everything is done up to this record and with it. */

@@ -24,8 +24,7 @@ public enum OffsetReset {
     }
 
     /** Null for nowhere. */
-    @Nullable
-    StartOffset start() {
+    public @Nullable StartOffset start() {
         return switch (this) {
             case EARLIEST -> StartOffset.earliest();
             case LATEST -> StartOffset.latest();

@@ -1,5 +1,6 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.producer.Sender;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -15,7 +16,7 @@ public final class Producer {
 
     private final Sender sender;
 
-    Producer(Sender sender) {
+    public Producer(Sender sender) {
         this.sender = sender;
     }
 

@@ -70,7 +70,7 @@ public record ProducerConfig(
     }
 
     /** Whether brokers are to recognize what they have already. */
-    boolean isIdempotent() {
+    public boolean isIdempotent() {
         return acks == Acks.ALL;
     }
 }

@@ -9,7 +9,7 @@ public final class RefusedException extends ClientException {
 
     private final ErrorCode errorCode;
 
-    RefusedException(ErrorCode errorCode, String message) {
+    public RefusedException(ErrorCode errorCode, String message) {
         super(message);
         this.errorCode = errorCode;
     }

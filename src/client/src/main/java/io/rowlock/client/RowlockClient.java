@@ -1,14 +1,19 @@
 package io.rowlock.client;
 
 import io.netty.channel.EventLoop;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.network.BrokerAddress;
+import io.rowlock.client.internal.network.ConnectionPool;
+import io.rowlock.client.internal.producer.Sender;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.EventLoopScheduler;
 import io.rowlock.net.MemoryBudget;
-import io.rowlock.net.PeerNetwork;
-import io.rowlock.net.TcpPeerNetwork;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -32,27 +37,27 @@ public final class RowlockClient {
     /** The producers bound what they send themselves, by their buffers. */
     private static final int UNSENT_BYTES_MAX = 256 << 20;
 
-    private static final int ANSWER_BYTES_MAX = 100 << 20;
-    private static final long ANSWERS_BYTES_MAX = 64 << 20;
+    private static final int RESPONSE_BYTES_MAX = 100 << 20;
+    private static final long RESPONSE_BUDGET_BYTES = 64 << 20;
     private static final int LOG_LINES_MAX = 20;
     private static final Duration LOG_LINES_PERIOD = Duration.ofMinutes(1);
 
     private final ClientConfig config;
     private final ClientLoop loop;
-    private final Connections connections;
-    private final ClusterMetadata cluster;
+    private final ConnectionPool connections;
+    private final ClientMetadata cluster;
 
     private RowlockClient(ClientConfig config, ClientLoop loop, PeerNetwork network) {
         this.config = config;
         this.loop = loop;
-        this.connections = new Connections(config, network, loop);
-        this.cluster = new ClusterMetadata(config, connections, loop);
+        this.connections = new ConnectionPool(config, network, loop);
+        this.cluster = new ClientMetadata(config, connections, loop);
     }
 
     /** A client on {@code vertx}, which outlives it. */
     public static RowlockClient create(Vertx vertx, ClientConfig config) {
         for (String server : config.bootstrapServers()) {
-            if (Address.namesSecureProtocol(server)) {
+            if (BrokerAddress.hasSecureProtocolPrefix(server)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "Client {0} connects to {1} without TLS or SASL: it supports only PLAINTEXT",
@@ -81,9 +86,9 @@ public final class RowlockClient {
     private static ConnectionResources resources(Clock clock) {
         return new ConnectionResources(
                 ConnectionLimits.defaults()
-                        .withFrameBytesMax(ANSWER_BYTES_MAX)
+                        .withFrameBytesMax(RESPONSE_BYTES_MAX)
                         .withPendingWriteBytesMax(UNSENT_BYTES_MAX),
-                new MemoryBudget(ANSWERS_BYTES_MAX),
+                new MemoryBudget(RESPONSE_BUDGET_BYTES),
                 Buffers.pool(1),
                 new BoundedLog(LOG, clock, LOG_LINES_MAX, LOG_LINES_PERIOD));
     }
@@ -119,7 +124,7 @@ public final class RowlockClient {
 
     /** Whether a connection to any broker is open. */
     public boolean isConnected() {
-        return connections.areOpen();
+        return connections.hasOpenConnection();
     }
 
     /** Closes the connections, once producers and consumers are closed. What they still have under way fails. */

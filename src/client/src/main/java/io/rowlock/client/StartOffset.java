@@ -1,5 +1,7 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.metadata.OffsetLookup;
+
 /** Where to begin to read a partition. Immutable. */
 public final class StartOffset {
 
@@ -54,12 +56,12 @@ public final class StartOffset {
         return COMMITTED;
     }
 
-    Kind kind() {
+    public Kind kind() {
         return kind;
     }
 
     /** An offset or a timestamp. */
-    long value() {
+    public long value() {
         return value;
     }
 }

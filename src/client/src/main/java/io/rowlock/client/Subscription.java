@@ -47,7 +47,7 @@ public sealed interface Subscription {
     /** See {@link #matching}. */
     record Matching(Pattern pattern, Set<String> except) implements Subscription {
 
-        boolean has(String topic) {
+        public boolean has(String topic) {
             return pattern.matcher(topic).matches() && !except.contains(topic);
         }
     }

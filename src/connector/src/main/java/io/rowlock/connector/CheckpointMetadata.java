@@ -1,6 +1,7 @@
 package io.rowlock.connector;
 
 import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.commit.CheckpointedPartition;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -23,7 +24,7 @@ public final class CheckpointMetadata<S> {
 
     private boolean isBegun;
 
-    CheckpointMetadata(CheckpointedPartition<S> partition, long offset) {
+    public CheckpointMetadata(CheckpointedPartition<S> partition, long offset) {
         this.partition = partition;
         this.offset = offset;
     }
@@ -93,7 +94,7 @@ public final class CheckpointMetadata<S> {
     }
 
     /** The message has failed: it leads to nothing. */
-    void forget() {
+    public void forget() {
         synchronized (partition) {
             if (next != null) {
                 next = null;
@@ -102,16 +103,16 @@ public final class CheckpointMetadata<S> {
         }
     }
 
-    boolean isDone() {
+    public boolean isDone() {
         return isDone;
     }
 
-    void done() {
+    public void done() {
         isDone = true;
     }
 
     /** Whether somebody waits for this to be kept. */
-    boolean persists() {
+    public boolean persists() {
         return persists;
     }
 }

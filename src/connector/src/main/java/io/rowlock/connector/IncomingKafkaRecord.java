@@ -20,7 +20,7 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
     private final BiFunction<Throwable, Metadata, CompletionStage<Void>> nack;
     private volatile Metadata metadata;
 
-    IncomingKafkaRecord(
+    public IncomingKafkaRecord(
             IncomingKafkaRecordMetadata<K, T> source,
             Metadata metadata,
             Function<Metadata, CompletionStage<Void>> ack,
@@ -32,13 +32,13 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
     }
 
     /** The same record, with others who hear what becomes of it. */
-    IncomingKafkaRecord<K, T> answeredBy(
+    public IncomingKafkaRecord<K, T> answeredBy(
             Function<Metadata, CompletionStage<Void>> newAck,
             BiFunction<Throwable, Metadata, CompletionStage<Void>> newNack) {
         return new IncomingKafkaRecord<>(source, metadata, newAck, newNack);
     }
 
-    IncomingKafkaRecordMetadata<K, T> source() {
+    public IncomingKafkaRecordMetadata<K, T> source() {
         return source;
     }
 

@@ -7,7 +7,7 @@ public final class IncomingKafkaRecordBatchMetadata<K, T> {
 
     private final List<IncomingKafkaRecordMetadata<K, T>> records;
 
-    IncomingKafkaRecordBatchMetadata(List<IncomingKafkaRecordMetadata<K, T>> records) {
+    public IncomingKafkaRecordBatchMetadata(List<IncomingKafkaRecordMetadata<K, T>> records) {
         this.records = List.copyOf(records);
     }
 

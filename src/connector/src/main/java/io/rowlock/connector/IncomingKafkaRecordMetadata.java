@@ -2,6 +2,7 @@ package io.rowlock.connector;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
+import io.rowlock.connector.serde.RecordDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +17,7 @@ public final class IncomingKafkaRecordMetadata<K, T> {
     private final @Nullable K key;
     private final @Nullable T value;
 
-    IncomingKafkaRecordMetadata(
+    public IncomingKafkaRecordMetadata(
             IncomingRecord source, String channel, RecordDecoder decoder, @Nullable K key, @Nullable T value) {
         this.source = source;
         this.channel = channel;
@@ -71,11 +72,11 @@ public final class IncomingKafkaRecordMetadata<K, T> {
     }
 
     /** As it is kept. */
-    IncomingRecord source() {
+    public IncomingRecord source() {
         return source;
     }
 
-    RecordDecoder decoder() {
+    public RecordDecoder decoder() {
         return decoder;
     }
 }

@@ -1,5 +1,7 @@
 package io.rowlock.connector;
 
+import io.rowlock.connector.converter.PayloadConverter;
+import io.rowlock.connector.converter.RecordConverter;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -16,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
 
-    private @Nullable RecordReader reader;
+    private @Nullable RecordConverter reader;
 
     @Inject
     void initialize(BeanManager beans) {
-        reader = new RecordReader(beans);
+        reader = new RecordConverter(beans);
     }
 
-    private RecordReader reader() {
+    private RecordConverter reader() {
         return Objects.requireNonNull(reader);
     }
 
@@ -32,12 +34,12 @@ public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
     public boolean canExtract(Message<?> first, Type keyType, Type valueType) {
         IncomingKafkaRecordMetadata<?, ?> source = source(first);
         return source != null
-                && (source.decoder().leavesKeys() || fits(source.getKey(), keyType))
+                && (source.decoder().defersKeys() || fits(source.getKey(), keyType))
                 && fits(first.getPayload(), valueType);
     }
 
     private static boolean fits(@Nullable Object read, Type type) {
-        Class<?> wanted = RecordReader.raw(type);
+        Class<?> wanted = RecordConverter.rawClass(type);
         return read == null || wanted == null || wanted.isInstance(read);
     }
 
@@ -46,7 +48,7 @@ public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
     }
 
     /**
-     * @throws SerializationException if the key is something else. Only that record has failed then, as {@link KeyedRecords} asks first; but a
+     * @throws SerializationException if the key is something else. Only that record has failed then, as {@link KeyedMultiConverter} asks first; but a
      *     {@code KeyedMulti<K, Message<V>>} ends, since nobody knows before what it wants
      */
     @Override

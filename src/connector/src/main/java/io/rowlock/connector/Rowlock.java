@@ -502,7 +502,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         direction = INCOMING,
         description =
                 "The `@Identifier` of a bean that implements `io.rowlock.client.RebalanceListener`; unset, that of the group's name, if there is one")
-interface Rowlock {
+public interface Rowlock {
 
     String NAME = "rowlock";
 }

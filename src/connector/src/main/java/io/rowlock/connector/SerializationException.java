@@ -7,7 +7,7 @@ public final class SerializationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    SerializationException(String message, @Nullable Throwable cause) {
+    public SerializationException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

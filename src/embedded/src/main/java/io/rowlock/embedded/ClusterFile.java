@@ -1,13 +1,13 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerOverrides;
-import io.rowlock.log.ForeignDirectories;
+import io.rowlock.log.directory.ForeignDirectories;
 import io.rowlock.ports.Disk;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -26,11 +26,11 @@ final class ClusterFile {
     /** Every data directory has it, whoever made it. */
     private static final String IDENTITY = "meta.properties";
 
-    private final SmallFile file;
+    private final SnapshotFile file;
 
     /** @param disk may leave syncing out: then the file survives the process, and not the machine */
     ClusterFile(Disk disk, Path root) {
-        this.file = new SmallFile(disk, root.resolve(NAME));
+        this.file = new SnapshotFile(disk, root.resolve(NAME));
     }
 
     /**
@@ -68,14 +68,14 @@ final class ClusterFile {
         for (NodeInfo node : image.nodes()) {
             out.writeInt(node.id());
             out.writeLong(node.brokerEpoch());
-            SmallFile.write(out, node.directoryId());
+            SnapshotFile.write(out, node.directoryId());
         }
         out.writeInt(image.topics().size());
         for (TopicInfo topic : image.topics()) {
-            SmallFile.write(out, topic.id());
+            SnapshotFile.write(out, topic.id());
             out.writeUTF(topic.name());
             out.writeBoolean(topic.internal());
-            SmallFile.write(out, topic.configs());
+            SnapshotFile.write(out, topic.configs());
             out.writeInt(topic.partitions().size());
             for (PartitionInfo partition : topic.partitions()) {
                 out.writeInt(partition.leader());
@@ -83,8 +83,8 @@ final class ClusterFile {
                 out.writeInt(partition.partitionEpoch());
             }
         }
-        SmallFile.write(out, image.brokerOverrides().allNodes());
-        SmallFile.write(out, image.brokerOverrides().ofNode(Engine.NODE_ID));
+        SnapshotFile.write(out, image.brokerOverrides().allNodes());
+        SnapshotFile.write(out, image.brokerOverrides().ofNode(BrokerRuntime.NODE_ID));
     }
 
     private static MetadataImage image(DataInputStream in) throws IOException {
@@ -92,27 +92,27 @@ final class ClusterFile {
         String clusterId = in.readUTF();
         List<NodeInfo> nodes = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            nodes.add(
-                    new NodeInfo(in.readInt(), in.readLong(), SmallFile.readId(in), null, Map.of(), NodeState.ACTIVE));
+            nodes.add(new NodeInfo(
+                    in.readInt(), in.readLong(), SnapshotFile.readId(in), null, Map.of(), NodeState.ACTIVE));
         }
         List<TopicInfo> topics = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             topics.add(topic(in));
         }
         BrokerOverrides overrides = BrokerOverrides.NONE
-                .withAllNodes(SmallFile.readTexts(in))
-                .withNode(Engine.NODE_ID, SmallFile.readTexts(in));
+                .withAllNodes(SnapshotFile.readStringMap(in))
+                .withNode(BrokerRuntime.NODE_ID, SnapshotFile.readStringMap(in));
         return MetadataImage.EMPTY.apply(
                 new MetadataDelta(version, true, clusterId, nodes, topics, Set.of(), overrides));
     }
 
     private static TopicInfo topic(DataInputStream in) throws IOException {
-        UUID id = SmallFile.readId(in);
+        UUID id = SnapshotFile.readId(in);
         String name = in.readUTF();
         boolean internal = in.readBoolean();
-        Map<String, String> configs = SmallFile.readTexts(in);
+        Map<String, String> configs = SnapshotFile.readStringMap(in);
         int count = in.readInt();
-        List<Integer> replicas = List.of(Engine.NODE_ID);
+        List<Integer> replicas = List.of(BrokerRuntime.NODE_ID);
         List<PartitionInfo> partitions = new ArrayList<>();
         for (int index = 0; index < count; index++) {
             partitions.add(new PartitionInfo(index, in.readInt(), in.readInt(), in.readInt(), replicas, replicas));

@@ -9,16 +9,16 @@ import java.util.Map;
  */
 public final class EmbeddedBroker implements AutoCloseable {
 
-    private final Engine engine;
-    private final Administration administration;
+    private final BrokerRuntime engine;
+    private final BrokerAdmin administration;
     private final List<TopicToCreate> declared;
     private final Thread atExit = new Thread(this::closeAtExit, "rowlock-embedded-exit");
     /** Guarded by this. */
     private boolean closed;
 
-    EmbeddedBroker(Engine engine, List<TopicToCreate> declared) {
+    EmbeddedBroker(BrokerRuntime engine, List<TopicToCreate> declared) {
         this.engine = engine;
-        this.administration = new Administration(engine);
+        this.administration = new BrokerAdmin(engine);
         this.declared = declared;
         Runtime.getRuntime().addShutdownHook(atExit);
     }
@@ -35,7 +35,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** What clients take as {@code bootstrap.servers}. */
     public String bootstrapServers() {
-        return Engine.HOST + ":" + engine.port();
+        return BrokerRuntime.HOST + ":" + engine.port();
     }
 
     /** Where it listens, on 127.0.0.1. */
@@ -69,7 +69,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      * find their topics created anew. Settings of the broker that were changed at run time stay.
      */
     public void reset() {
-        new Reset(administration, declared).run();
+        new BrokerReset(administration, declared).run();
     }
 
     void createDeclared() {

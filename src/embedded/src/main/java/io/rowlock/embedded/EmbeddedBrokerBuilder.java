@@ -65,7 +65,8 @@ public final class EmbeddedBrokerBuilder {
      *     cannot be written
      */
     public EmbeddedBroker start() {
-        EmbeddedBroker broker = new EmbeddedBroker(Engine.start(port, dataDirectory, checked()), List.copyOf(topics));
+        EmbeddedBroker broker =
+                new EmbeddedBroker(BrokerRuntime.start(port, dataDirectory, checked()), List.copyOf(topics));
         try {
             broker.createDeclared();
         } catch (RuntimeException e) {

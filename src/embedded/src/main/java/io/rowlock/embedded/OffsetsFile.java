@@ -1,7 +1,7 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.group.OffsetCommit;
-import io.rowlock.broker.group.OffsetKey;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.ports.Disk;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,11 +14,11 @@ final class OffsetsFile {
 
     private static final String NAME = "embedded-offsets";
 
-    private final SmallFile file;
+    private final SnapshotFile file;
 
     /** @param disk may leave syncing out: then the file survives the process, and not the machine */
     OffsetsFile(Disk disk, Path root) {
-        this.file = new SmallFile(disk, root.resolve(NAME));
+        this.file = new SnapshotFile(disk, root.resolve(NAME));
     }
 
     List<OffsetCommit> read() throws IOException {
@@ -32,7 +32,7 @@ final class OffsetsFile {
     }
 
     private static OffsetCommit offset(DataInputStream in) throws IOException {
-        OffsetKey key = new OffsetKey(in.readUTF(), SmallFile.readId(in), in.readInt());
+        OffsetKey key = new OffsetKey(in.readUTF(), SnapshotFile.readId(in), in.readInt());
         return new OffsetCommit(key, in.readLong(), in.readInt(), in.readUTF(), null);
     }
 
@@ -41,7 +41,7 @@ final class OffsetsFile {
             out.writeInt(offsets.size());
             for (OffsetCommit offset : offsets) {
                 out.writeUTF(offset.key().groupId());
-                SmallFile.write(out, offset.key().topicId());
+                SnapshotFile.write(out, offset.key().topicId());
                 out.writeInt(offset.key().partition());
                 out.writeLong(offset.offset());
                 out.writeInt(offset.leaderEpoch());

@@ -1,12 +1,12 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.Membership;
-import io.rowlock.broker.group.GroupStore;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.log.LogDirectory;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.RealDisk;
@@ -24,7 +24,7 @@ final class TemporaryStorage implements Storage {
     }
 
     @Override
-    public LogDirectory open(Parts parts) throws IOException {
+    public LogDirectory open(CloseableStack parts) throws IOException {
         UnsyncedDisk disk = new UnsyncedDisk(new RealDisk());
         TemporaryDirectory temporary = new TemporaryDirectory(disk, random.uuid());
         parts.add(temporary);
@@ -39,7 +39,7 @@ final class TemporaryStorage implements Storage {
     }
 
     @Override
-    public void follow(ClusterMetadata metadata) {}
+    public void persistChangesOf(MetadataCache metadata) {}
 
     @Override
     public GroupStore groups(InMemoryMetadataStore cluster, Membership membership) {

@@ -15,7 +15,7 @@ public final class CorruptLogException extends IOException {
     private final transient Path file;
     private final long position;
 
-    CorruptLogException(Path file, long position, String problem) {
+    public CorruptLogException(Path file, long position, String problem) {
         super(file + " is corrupt at position " + position + ": " + problem);
         this.file = file;
         this.position = position;

@@ -4,6 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.rowlock.log.StageResult.Duplicate;
 import io.rowlock.log.StageResult.Rejected;
 import io.rowlock.log.StageResult.Staged;
+import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.producer.ProducerState;
+import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.ports.DiskFullException;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
@@ -47,7 +50,7 @@ final class LogAppender {
         this.sync = sync;
         this.health = health;
         this.staged = new StagedBatches(environment.disk(), directory);
-        drawJitter();
+        chooseJitter();
     }
 
     LogConfig config() {
@@ -57,7 +60,7 @@ final class LogAppender {
     void updateConfig(LogConfig newConfig) {
         if (!newConfig.equals(config)) {
             config = newConfig;
-            drawJitter();
+            chooseJitter();
         }
     }
 
@@ -71,11 +74,11 @@ final class LogAppender {
         }
     }
 
-    /** As {@link PartitionLog#find}. */
+    /** As {@link PartitionLog#findDuplicate}. */
     @Nullable
-    Duplicate find(ByteBuf batchBytes) {
+    Duplicate findDuplicate(ByteBuf batchBytes) {
         RecordBatch batch = new RecordBatch(batchBytes);
-        Duplicate duplicate = batch.hasProducerId() ? producers.find(batch) : null;
+        Duplicate duplicate = batch.hasProducerId() ? producers.findDuplicate(batch) : null;
         return duplicate == null ? null : withoutCreateTime(duplicate);
     }
 
@@ -129,7 +132,7 @@ final class LogAppender {
             }
             if (header.partitionLeaderEpoch() < contents.epochs().latest()) {
                 // This replica led in an epoch without a record, and its successor goes on with an earlier one's.
-                contents.changeEpochs(contents.epochs().truncateEnd(contents.nextOffset()));
+                contents.setEpochs(contents.epochs().truncateFromEnd(contents.nextOffset()));
             }
             stageAssigned(new RecordBatch(batches.slice(at, size)), now);
             at += size;
@@ -142,32 +145,32 @@ final class LogAppender {
             throw new IllegalArgumentException("a batch of leader epoch " + batch.partitionLeaderEpoch()
                     + " must not follow one of " + epochs.latest());
         }
-        if (contents.active().mustRollFor(batch, config, segmentJitterMillis, now)) {
-            beginSegment(baseFor(batch));
+        if (contents.active().shouldRoll(batch, config, segmentJitterMillis, now)) {
+            beginSegment(nextSegmentBaseOffset(batch));
         }
         staged.add(contents.active(), batch.buffer());
         contents.active().add(batch, config.indexIntervalBytes());
         producers.append(batch, now);
         if (batch.partitionLeaderEpoch() > epochs.latest()) {
-            contents.changeEpochs(epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset()));
+            contents.setEpochs(epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset()));
         }
-        contents.continueAt(batch.nextOffset());
+        contents.setNextOffset(batch.nextOffset());
     }
 
     /**
      * Where the log ends, also if a compacted leader's batch comes later than that: segments that follow on each other without
      * a hole tell a start after a crash that nothing is missing at the end of one. Only a batch out of reach begins its own.
      */
-    private long baseFor(RecordBatch batch) {
+    private long nextSegmentBaseOffset(RecordBatch batch) {
         long end = contents.nextOffset();
         return batch.lastOffset() - end > Integer.MAX_VALUE ? batch.baseOffset() : end;
     }
 
     private void beginSegment(long baseOffset) {
-        contents.active().sealTimes();
+        contents.active().appendFinalTimeIndexEntry();
         ActiveSegment next = new ActiveSegment(environment, directory, baseOffset);
-        contents.continueIn(next);
-        drawJitter();
+        contents.setActiveSegment(next);
+        chooseJitter();
         staged.beginSegment(next, producers.encode());
     }
 
@@ -187,10 +190,10 @@ final class LogAppender {
         }
         LogView before = contents.view();
         try {
-            contents.publish(staged.write(before.closed(), before.active(), sync));
+            contents.publish(staged.write(before.closedSegments(), before.activeSegment(), sync));
         } catch (DiskFullException e) {
-            unfinished.addAll(staged.begun(before.active()));
-            throw health.runOut("cannot write to " + directory, e);
+            unfinished.addAll(staged.newSegments(before.activeSegment()));
+            throw health.failDiskFull("cannot write to " + directory, e);
         } catch (IOException | RuntimeException e) {
             // Whatever went wrong, the offsets are given out and the bytes may or may not be there.
             throw health.fail("cannot write to " + directory, e);
@@ -200,7 +203,7 @@ final class LogAppender {
     }
 
     /** The segments that a write began and a full disk ended; to be removed. */
-    List<ActiveSegment> takeUnfinished() {
+    List<ActiveSegment> takeUnfinishedSegments() {
         List<ActiveSegment> taken = List.copyOf(unfinished);
         unfinished.clear();
         return taken;
@@ -211,7 +214,7 @@ final class LogAppender {
         staged.release();
     }
 
-    private void drawJitter() {
+    private void chooseJitter() {
         long bound = Math.min(config.segmentJitterMillis(), config.segmentMillis());
         segmentJitterMillis = bound <= 0 ? 0 : (environment.random().nextLong() >>> 1) % bound;
     }

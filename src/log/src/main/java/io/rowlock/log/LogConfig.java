@@ -1,5 +1,7 @@
 package io.rowlock.log;
 
+import io.rowlock.log.index.TimeIndex;
+import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.protocol.record.TimestampType;
 
 /**

@@ -1,5 +1,10 @@
 package io.rowlock.log;
 
+import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.segment.ActiveSegment;
+import io.rowlock.log.segment.Segment;
+
 /**
  * What an open log consists of at this moment: its segments, offsets and leader epochs. Confined to the owner, but for the
  * {@link #view()}, which shows what was last published.
@@ -45,20 +50,20 @@ final class LogContents {
     }
 
     /** Goes on in another segment. */
-    void continueIn(ActiveSegment segment) {
+    void setActiveSegment(ActiveSegment segment) {
         active = segment;
     }
 
     /** A batch, or a hole, ends there. */
-    void continueAt(long offset) {
+    void setNextOffset(long offset) {
         nextOffset = offset;
     }
 
-    void startAt(long offset) {
+    void setLogStartOffset(long offset) {
         logStartOffset = offset;
     }
 
-    void changeEpochs(LeaderEpochs changed) {
+    void setEpochs(LeaderEpochs changed) {
         if (changed != epochs) {
             epochs = changed;
             sync.epochsChanged();
@@ -72,15 +77,15 @@ final class LogContents {
             epochs = assigned;
             sync.epochAssigned();
         }
-        publish(view.closed());
+        publish(view.closedSegments());
     }
 
     /** What a cut left; to be published when the epochs are known. */
-    void takeOver(LogCutter.Remains remains) {
+    void applyTruncation(SegmentTruncator.Result remains) {
         active = remains.active();
         nextOffset = remains.endOffset();
         view = new LogView(logStartOffset, nextOffset, epochs, remains.closed(), active);
-        sync.truncated(nextOffset, active.baseOffset());
+        sync.onTruncation(nextOffset, active.baseOffset());
     }
 
     /** Shows everything to readers, with these segments before the active one. */

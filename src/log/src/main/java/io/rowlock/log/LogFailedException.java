@@ -23,7 +23,7 @@ public final class LogFailedException extends IOException {
     }
 
     /**
-     * Whether a write met a full disk, which {@link PartitionLog#takeBackFailedWrite()} makes good. A sync that meets one does
+     * Whether a write met a full disk, which {@link PartitionLog#rollBackFailedWrite()} makes good. A sync that meets one does
      * not count: it leaves in doubt what was written before.
      */
     public boolean outOfSpace() {

@@ -14,17 +14,17 @@ final class LogHealth {
     }
 
     /** Whether nothing is wrong but that a write met a full disk. */
-    boolean ranOut() {
+    boolean isDiskFull() {
         return failure != null && failure.outOfSpace();
     }
 
     /** Whether something is wrong that only opening the log anew can mend. */
-    boolean broken() {
+    boolean isFailed() {
         return failure != null && !failure.outOfSpace();
     }
 
     /** After a write that met a full disk was taken back. */
-    void recovered() {
+    void clearFailure() {
         failure = null;
     }
 
@@ -34,7 +34,7 @@ final class LogHealth {
     }
 
     /** Ends the use of the log until the write is taken back; what is returned is to be thrown. */
-    LogFailedException runOut(String message, Exception cause) {
+    LogFailedException failDiskFull(String message, Exception cause) {
         return fail(message, cause, true);
     }
 

@@ -2,6 +2,14 @@ package io.rowlock.log;
 
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.ReadResult.OffsetOutOfRange;
+import io.rowlock.log.file.BatchScanner;
+import io.rowlock.log.file.FileRecords;
+import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.index.IndexFile;
+import io.rowlock.log.index.OffsetIndex;
+import io.rowlock.log.index.RecentBatches;
+import io.rowlock.log.index.SpilledIndex;
+import io.rowlock.log.segment.SegmentDeletedException;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.Closeable;
@@ -10,13 +18,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Finds whole batches in a view. Stateless; works on any thread. */
-final class LogReader {
+public final class LogReader {
 
     private static final FetchSlice NOTHING = new FetchSlice(FileRecords.empty(), true, 0);
 
     private LogReader() {}
 
-    /** Throws {@link SegmentGoneException} if a segment left the log after the view was taken: see {@link LookAgain}. */
+    /** Throws {@link SegmentDeletedException} if a segment left the log after the view was taken: see {@link RetryingLookup}. */
     static ReadResult read(LogView view, long offset, long upperBoundOffset, int maxBytes, boolean atLeastOneBatch)
             throws IOException {
         if (offset < view.logStartOffset() || offset > view.logEndOffset()) {
@@ -26,10 +34,10 @@ final class LogReader {
         if (offset >= upperBound) {
             return NOTHING;
         }
-        for (int i = view.segmentOf(offset); i < view.segmentCount(); i++) {
+        for (int i = view.segmentIndexOf(offset); i < view.segmentCount(); i++) {
             SegmentFile file = view.segmentFile(i);
             if (!file.tryRetain()) {
-                throw new SegmentGoneException(file.path());
+                throw new SegmentDeletedException(file.path());
             }
             FetchSlice slice = null;
             try {
@@ -69,13 +77,13 @@ final class LogReader {
             if (limit <= start) {
                 return new FetchSlice(FileRecords.empty(), true, available);
             }
-            boolean hot = i == view.closed().length && start >= view.hotFrom();
+            boolean hot = i == view.closedSegments().length && start >= view.hotFrom();
             return new FetchSlice(new FileRecords(view.segmentFile(i), start, limit - start), hot, available);
         }
     }
 
     /** Finds positions in one segment: in memory where it can, else by the index file and a look at the headers. */
-    static final class Lookup implements AutoCloseable {
+    public static final class Lookup implements AutoCloseable {
         private final DiskFile file;
         private final Path path;
         private final long baseOffset;
@@ -87,14 +95,14 @@ final class LogReader {
         private @Nullable Closeable opened;
 
         /** The caller holds a reference on the segment's file. */
-        Lookup(LogView view, int i) {
+        public Lookup(LogView view, int i) {
             this.view = view;
             segment = i;
             file = view.segmentFile(i);
             path = view.segmentFile(i).path();
             baseOffset = view.segmentBaseOffset(i);
             size = view.segmentSizeInBytes(i);
-            recent = i == view.closed().length ? view.recent() : null;
+            recent = i == view.closedSegments().length ? view.recent() : null;
         }
 
         /** Opened when it is needed: a hot read, which must not wait for a disk, needs none that is not in memory. */
@@ -109,17 +117,17 @@ final class LogReader {
 
         private OffsetIndex findIndex() throws IOException {
             if (!isActive()) {
-                IndexFile.Offsets whole = view.closed()[segment].openIndex();
+                IndexFile.Offsets whole = view.closedSegments()[segment].openIndex();
                 opened = whole;
                 return whole;
             }
-            ReleasedIndex.Offsets released = view.openReleasedIndex();
+            SpilledIndex.Offsets released = view.openSpilledIndex();
             opened = released;
             return released == null ? view.activeIndex() : released;
         }
 
         /** Where the first batch begins that ends at or after {@code offset}; the segment's end if there is none. */
-        int positionOf(long offset) throws IOException {
+        public int positionOf(long offset) throws IOException {
             long relative = offset - baseOffset;
             if (recent != null && recent.covers(relative)) {
                 return recent.positionOf(relative);
@@ -165,7 +173,7 @@ final class LogReader {
         }
 
         private boolean isActive() {
-            return segment == view.closed().length;
+            return segment == view.closedSegments().length;
         }
 
         private int boundaryAtOrBefore(int position) throws IOException {
@@ -195,12 +203,12 @@ final class LogReader {
             return scanner;
         }
 
-        BatchScanner scanFrom(int position, int bufferBytes) {
+        public BatchScanner scanFrom(int position, int bufferBytes) {
             return new BatchScanner(file, position, size, bufferBytes);
         }
 
         /** Throws if the scan did not end at the end of the segment. */
-        void requireNoProblem(BatchScanner scanner) throws CorruptLogException {
+        public void requireNoProblem(BatchScanner scanner) throws CorruptLogException {
             if (scanner.problem() != null) {
                 throw new CorruptLogException(path, scanner.position(), scanner.problem());
             }

@@ -1,5 +1,11 @@
 package io.rowlock.log;
 
+import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.file.PartitionMetadataFile;
+import io.rowlock.log.producer.ProducerState;
+import io.rowlock.log.producer.ProducerStateStore;
+import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,89 +20,89 @@ final class LogTruncation {
     private final LogEnvironment environment;
     private final Disk disk;
     private final Path directory;
-    private final LogOpening.RecoveryPoints recoveryPoints;
+    private final LogOpenContext.RecoveryPoints recoveryPoints;
     private final LogContents contents;
-    private final SegmentTurnover turnover;
+    private final SegmentRemoval removal;
     private final ProducerState producers;
-    private final ProducerReplay replay;
+    private final ProducerStateStore producerStore;
     private final SyncState sync;
 
     LogTruncation(
             LogEnvironment environment,
             Path directory,
-            LogOpening.RecoveryPoints recoveryPoints,
+            LogOpenContext.RecoveryPoints recoveryPoints,
             LogContents contents,
-            SegmentTurnover turnover,
+            SegmentRemoval turnover,
             ProducerState producers,
-            ProducerReplay replay,
+            ProducerStateStore replay,
             SyncState sync) {
         this.environment = environment;
         this.disk = environment.disk();
         this.directory = directory;
         this.recoveryPoints = recoveryPoints;
         this.contents = contents;
-        this.turnover = turnover;
+        this.removal = turnover;
         this.producers = producers;
-        this.replay = replay;
+        this.producerStore = replay;
         this.sync = sync;
     }
 
     /** As {@link PartitionLog#truncateTo}, for an offset that the log holds. */
-    void cutFrom(long offset, LogConfig config) throws IOException {
-        LogCutter cutter = new LogCutter(environment, directory, config);
-        LogCutter.CutPoint point = cutter.find(contents.view(), offset);
+    void truncateTo(long offset, LogConfig config) throws IOException {
+        SegmentTruncator cutter = new SegmentTruncator(environment, directory, config);
+        SegmentTruncator.TruncationPoint point = cutter.findTruncationPoint(contents.view(), offset);
         // Not only to the cut: indexes below a recovery point are trusted, and the cut segment's are written anew.
         recoveryPoints.lowerTo(point.segmentBaseOffset(), point.offset());
         if (point.offset() <= contents.logStartOffset()) {
-            forgetEpochs();
+            deleteEpochCheckpoint();
         }
-        replay.removeAfter(point.offset());
-        takeOver(cutter.cut(contents.view(), point));
-        contents.startAt(Math.min(contents.logStartOffset(), contents.nextOffset()));
-        finish(contents.epochs().truncateEnd(contents.nextOffset()));
+        producerStore.deleteSnapshotsAfter(point.offset());
+        apply(cutter.truncate(contents.view(), point));
+        contents.setLogStartOffset(Math.min(contents.logStartOffset(), contents.nextOffset()));
+        finish(contents.epochs().truncateFromEnd(contents.nextOffset()));
     }
 
     /** As {@link PartitionLog#truncateFullyAndStartAt}. */
-    void startOverAt(long offset, LogConfig config) throws IOException {
+    void truncateFullyAndStartAt(long offset, LogConfig config) throws IOException {
         // What left the log must not come back with what a crash in between can leave: any first part of the old log.
-        turnover.freeNames();
+        removal.renameDeletedSegments();
         recoveryPoints.lowerTo(0, 0);
-        forgetEpochs();
-        replay.removeAfter(-1);
-        sync.startOver();
-        takeOver(new LogCutter(environment, directory, config).startOver(contents.view(), offset));
-        contents.startAt(offset);
+        deleteEpochCheckpoint();
+        producerStore.deleteSnapshotsAfter(-1);
+        sync.onFullTruncation();
+        apply(new SegmentTruncator(environment, directory, config).truncateFully(contents.view(), offset));
+        contents.setLogStartOffset(offset);
         finish(LeaderEpochs.NONE);
     }
 
-    /** As {@link PartitionLog#takeBackFailedWrite()}. */
-    void takeBack(List<ActiveSegment> unfinished, LogConfig config) throws IOException {
-        LogCutter cutter = new LogCutter(environment, directory, config);
-        cutter.removeBegun(unfinished);
+    /** As {@link PartitionLog#rollBackFailedWrite()}. */
+    void rollBackFailedWrite(List<ActiveSegment> unfinished, LogConfig config) throws IOException {
+        SegmentTruncator cutter = new SegmentTruncator(environment, directory, config);
+        cutter.deleteUnfinished(unfinished);
         LeaderEpochs before = contents.view().epochs();
-        takeOver(cutter.cutAfter(contents.view()));
+        apply(cutter.truncateUnpublished(contents.view()));
         finish(before);
     }
 
-    private void takeOver(LogCutter.Remains remains) throws IOException {
-        contents.takeOver(remains);
+    private void apply(SegmentTruncator.Result remains) throws IOException {
+        contents.applyTruncation(remains);
         remains.retireReplaced();
     }
 
     /** Before nothing is left that would contradict the file: a start would believe that the log once had what it says. */
-    private void forgetEpochs() throws IOException {
+    private void deleteEpochCheckpoint() throws IOException {
         disk.deleteIfExists(directory.resolve(LogFiles.EPOCHS));
         disk.syncDirectory(directory);
     }
 
     private void finish(LeaderEpochs remaining) throws IOException {
         if (sync.takeMetadataUnsynced()) {
-            PartitionMetadata.sync(disk, directory);
+            PartitionMetadataFile.sync(disk, directory);
         }
         // The file follows with the next sync: until then a start finds in it what the log no longer has, and drops
         // that.
-        contents.changeEpochs(remaining);
-        contents.publish(contents.view().closed());
-        replay.load(contents.view(), producers, environment.clock().wallMillis());
+        contents.setEpochs(remaining);
+        contents.publish(contents.view().closedSegments());
+        producerStore.load(contents.view(), producers, environment.clock().wallMillis());
     }
 }

@@ -1,5 +1,20 @@
 package io.rowlock.log;
 
+import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.index.OffsetIndex;
+import io.rowlock.log.index.OffsetIndexEntries;
+import io.rowlock.log.index.RecentBatches;
+import io.rowlock.log.index.SpilledIndex;
+import io.rowlock.log.index.TimeIndex;
+import io.rowlock.log.index.TimeIndexEntries;
+import io.rowlock.log.retention.ExpiryCheck;
+import io.rowlock.log.retention.RetentionConfig;
+import io.rowlock.log.retention.RetentionPolicy;
+import io.rowlock.log.segment.ActiveSegment;
+import io.rowlock.log.segment.MaxTimestampScan;
+import io.rowlock.log.segment.Segment;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * write, and therefore small: the list of closed segments is shared, and the arrays of the active segment's indexes are
  * only ever appended to behind the counts that a view remembers.
  */
-public final class LogView implements Retention.Segments {
+public final class LogView implements RetentionPolicy.Segments {
 
     /** Bytes this close to the end of the log are taken to be in the page cache, if this process wrote them. */
     private static final int HOT_BYTES = 32 << 20;
@@ -16,8 +31,8 @@ public final class LogView implements Retention.Segments {
     private final long logStartOffset;
     private final long logEndOffset;
     private final LeaderEpochs epochs;
-    private final Segment[] closed;
-    private final ActiveSegment active;
+    private final Segment[] closedSegments;
+    private final ActiveSegment activeSegment;
     private final int activeSize;
     private final int hotFrom;
     private final OffsetIndexEntries.Snapshot index;
@@ -31,12 +46,12 @@ public final class LogView implements Retention.Segments {
         this.logStartOffset = logStartOffset;
         this.logEndOffset = logEndOffset;
         this.epochs = epochs;
-        this.closed = closed;
-        this.active = active;
+        this.closedSegments = closed;
+        this.activeSegment = active;
         this.activeSize = active.size();
-        this.hotFrom = Math.max(active.inheritedBytes(), activeSize - HOT_BYTES);
+        this.hotFrom = Math.max(active.recoveredBytes(), activeSize - HOT_BYTES);
         this.index = active.index().snapshot();
-        this.times = active.times().snapshot();
+        this.times = active.timeIndex().snapshot();
         this.recent = active.recent().snapshot();
         this.activeMaxTimestamp = active.maxTimestamp();
         this.activeMaxTimestampOffset = active.maxTimestampOffset();
@@ -55,19 +70,19 @@ public final class LogView implements Retention.Segments {
 
     @Override
     public int segmentCount() {
-        return closed.length + 1;
+        return closedSegments.length + 1;
     }
 
     /** The first offset of segment {@code i}, from the oldest (0) to the active one. */
     @Override
     public long segmentBaseOffset(int i) {
-        return i < closed.length ? closed[i].baseOffset() : active.baseOffset();
+        return i < closedSegments.length ? closedSegments[i].baseOffset() : activeSegment.baseOffset();
     }
 
     /** The bytes of segment {@code i}. */
     @Override
     public int segmentSizeInBytes(int i) {
-        return i < closed.length ? closed[i].size() : activeSize;
+        return i < closedSegments.length ? closedSegments[i].size() : activeSize;
     }
 
     /**
@@ -76,7 +91,7 @@ public final class LogView implements Retention.Segments {
      */
     @Override
     public long largestTimestamp(int i) throws IOException {
-        long inHeaders = i < closed.length ? closed[i].maxTimestamp() : activeMaxTimestamp;
+        long inHeaders = i < closedSegments.length ? closedSegments[i].maxTimestamp() : activeMaxTimestamp;
         long largest = Math.max(inHeaders, timestampScan(i).largest());
         return largest >= 0 ? largest : Long.MAX_VALUE;
     }
@@ -88,16 +103,16 @@ public final class LogView implements Retention.Segments {
      * @param highWatermark nothing from there on goes
      * @param nowMillis wall-clock time
      */
-    public long firstKept(RetentionConfig config, long highWatermark, long nowMillis, ExpiryCheck expiry)
+    public long firstRetainedOffset(RetentionConfig config, long highWatermark, long nowMillis, ExpiryCheck expiry)
             throws IOException {
-        return Retention.firstKept(
-                this, highWatermark, config, nowMillis, (i, cutoff) -> expiry.confirms(this, i, cutoff));
+        return RetentionPolicy.firstRetainedOffset(
+                this, highWatermark, config, nowMillis, (i, cutoff) -> expiry.isExpired(this, i, cutoff));
     }
 
     /** The bytes of all segments. */
     public long sizeInBytes() {
         long size = activeSize;
-        for (Segment segment : closed) {
+        for (Segment segment : closedSegments) {
             size += segment.size();
         }
         return size;
@@ -118,22 +133,22 @@ public final class LogView implements Retention.Segments {
      * log.
      */
     public EpochEnd epochEndOffset(int epoch) {
-        return epochs.endOf(epoch, logEndOffset);
+        return epochs.endOffsetFor(epoch, logEndOffset);
     }
 
     /** Whether a read from {@code offset} finds its way and its bytes without waiting for a disk, nor for a file to be opened. */
     public boolean isHot(long offset) {
         return offset >= logEndOffset
-                || (offset >= active.baseOffset() && active.file().isOpen() && isInMemory(offset));
+                || (offset >= activeSegment.baseOffset() && activeSegment.file().isOpen() && isInMemory(offset));
     }
 
     private boolean isInMemory(long offset) {
-        return recent.covers(offset - active.baseOffset()) || memoryPositionFor(offset) >= hotFrom;
+        return recent.covers(offset - activeSegment.baseOffset()) || memoryPositionFor(offset) >= hotFrom;
     }
 
     private int memoryPositionFor(long offset) {
         try {
-            return index.positionFor(offset - active.baseOffset());
+            return index.positionFor(offset - activeSegment.baseOffset());
         } catch (IOException e) {
             throw new IllegalStateException("an index in memory did input or output", e);
         }
@@ -143,12 +158,12 @@ public final class LogView implements Retention.Segments {
         return epochs;
     }
 
-    Segment[] closed() {
-        return closed;
+    public Segment[] closedSegments() {
+        return closedSegments;
     }
 
-    ActiveSegment active() {
-        return active;
+    ActiveSegment activeSegment() {
+        return activeSegment;
     }
 
     int hotFrom() {
@@ -156,17 +171,17 @@ public final class LogView implements Retention.Segments {
     }
 
     /** What the index of the active segment is, where some of it is only in the file; else null. To be closed. */
-    ReleasedIndex.@Nullable Offsets openReleasedIndex() throws IOException {
-        return index.released() == 0 ? null : new ReleasedIndex.Offsets(active, index);
+    SpilledIndex.@Nullable Offsets openSpilledIndex() throws IOException {
+        return index.spilled() == 0 ? null : new SpilledIndex.Offsets(activeSegment, index);
     }
 
-    /** As {@link #openReleasedIndex()}, of the time index. */
-    ReleasedIndex.@Nullable Times openReleasedTimes() throws IOException {
-        return times.released() == 0 ? null : new ReleasedIndex.Times(active, times);
+    /** As {@link #openSpilledIndex()}, of the time index. */
+    SpilledIndex.@Nullable Times openSpilledTimeIndex() throws IOException {
+        return times.spilled() == 0 ? null : new SpilledIndex.Times(activeSegment, times);
     }
 
     /** Whether it keeps memory that a log needs only while it is written to. */
-    public boolean holdsIndexes() {
+    public boolean hasIndexesInMemory() {
         return index.count() > 0 || times.count() > 0 || recent.count() > 0;
     }
 
@@ -175,7 +190,7 @@ public final class LogView implements Retention.Segments {
         return index;
     }
 
-    TimeIndex activeTimes() {
+    TimeIndex activeTimeIndex() {
         return times;
     }
 
@@ -191,29 +206,29 @@ public final class LogView implements Retention.Segments {
         return activeMaxTimestampOffset;
     }
 
-    TimestampScan timestampScan(int i) {
-        return i < closed.length ? closed[i].timestampScan() : active.timestampScan();
+    public MaxTimestampScan timestampScan(int i) {
+        return i < closedSegments.length ? closedSegments[i].timestampScan() : activeSegment.timestampScan();
     }
 
-    SegmentFile segmentFile(int i) {
-        return i < closed.length ? closed[i].file() : active.file();
+    public SegmentFile segmentFile(int i) {
+        return i < closedSegments.length ? closedSegments[i].file() : activeSegment.file();
     }
 
     @Override
     public long segmentEndOffset(int i) {
-        return i < closed.length ? segmentBaseOffset(i + 1) : logEndOffset;
+        return i < closedSegments.length ? segmentBaseOffset(i + 1) : logEndOffset;
     }
 
     /** The segment that holds {@code offset}, which is not below the first one. */
-    int segmentOf(long offset) {
-        if (offset >= active.baseOffset()) {
-            return closed.length;
+    public int segmentIndexOf(long offset) {
+        if (offset >= activeSegment.baseOffset()) {
+            return closedSegments.length;
         }
         int low = 0;
-        int high = closed.length;
+        int high = closedSegments.length;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (closed[middle].baseOffset() <= offset) {
+            if (closedSegments[middle].baseOffset() <= offset) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -1,6 +1,17 @@
 package io.rowlock.log;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.log.compaction.CompactionInput;
+import io.rowlock.log.compaction.SegmentReplacement;
+import io.rowlock.log.file.InconsistentTopicIdException;
+import io.rowlock.log.file.PartitionMetadataFile;
+import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.producer.ProducerState;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.log.producer.ProducerStateStore;
+import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.segment.Segment;
+import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
@@ -18,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * them, so that a drained queue costs one system call; syncing runs beside that, see {@link #captureSync}.
  *
  * <p>After an {@link IOException} from a write or a sync the log is failed: what was published stays readable, everything
- * else throws {@link LogFailedException} until the log is opened again, or {@link #takeBackFailedWrite()} where the disk was
+ * else throws {@link LogFailedException} until the log is opened again, or {@link #rollBackFailedWrite()} where the disk was
  * full.
  */
 public final class PartitionLog {
@@ -30,13 +41,13 @@ public final class PartitionLog {
     private final SyncState sync;
     private final LogContents contents;
     private final ProducerState producers;
-    private final ProducerReplay replay;
+    private final ProducerStateStore producerStore;
     private final LogAppender appender;
-    private final SegmentTurnover turnover;
+    private final SegmentRemoval removal;
     private final LogTruncation truncation;
-    private final LookAgain lookup = new LookAgain(this::view);
-    private volatile long cuts;
-    private long unusedFrom = -1;
+    private final RetryingLookup lookup = new RetryingLookup(this::view);
+    private volatile long truncationCount;
+    private long endOffsetAtIdleCheck = -1;
     private boolean closed;
 
     private PartitionLog(
@@ -44,21 +55,21 @@ public final class PartitionLog {
             Path directory,
             LogConfig config,
             ProducerStateConfig producerConfig,
-            LogOpening opening,
+            LogOpenContext opening,
             LogRecovery.Recovered recovered) {
         Disk disk = environment.disk();
         this.environment = environment;
         this.directory = directory;
         this.scannedBytes = recovered.scannedBytes();
-        this.cuts = opening.cutsBefore();
+        this.truncationCount = opening.initialTruncationCount();
         this.producers = new ProducerState(producerConfig);
-        this.replay = new ProducerReplay(disk, directory);
+        this.producerStore = new ProducerStateStore(disk, directory);
         this.sync = new SyncState(disk, directory, recovered);
         this.contents = new LogContents(recovered, sync);
         this.appender = new LogAppender(environment, directory, config, contents, producers, sync, health);
-        this.turnover = new SegmentTurnover(disk, directory, contents, sync);
+        this.removal = new SegmentRemoval(disk, directory, contents, sync);
         this.truncation = new LogTruncation(
-                environment, directory, opening.recoveryPoints(), contents, turnover, producers, replay, sync);
+                environment, directory, opening.recoveryPoints(), contents, removal, producers, producerStore, sync);
     }
 
     /**
@@ -74,15 +85,15 @@ public final class PartitionLog {
             UUID topicId,
             LogConfig config,
             ProducerStateConfig producerConfig,
-            LogOpening opening)
+            LogOpenContext opening)
             throws IOException {
         Disk disk = environment.disk();
-        boolean created = PartitionMetadata.ensure(disk, directory, topicId);
+        boolean created = PartitionMetadataFile.createOrVerify(disk, directory, topicId);
         LogRecovery.Recovered recovered = new LogRecovery(environment, directory, config, opening).run();
         PartitionLog log = new PartitionLog(environment, directory, config, producerConfig, opening, recovered);
-        boolean snapshotsDeleted =
-                log.replay.load(log.view(), log.producers, environment.clock().wallMillis());
-        log.replay.removeStray(log.view());
+        boolean snapshotsDeleted = log.producerStore.load(
+                log.view(), log.producers, environment.clock().wallMillis());
+        log.producerStore.deleteStraySnapshots(log.view());
         if (snapshotsDeleted) {
             // They must not come back when the log has grown again to where they fit.
             disk.syncDirectory(directory);
@@ -114,9 +125,9 @@ public final class PartitionLog {
     }
 
     /** Where a batch of a client is already that comes again; null if it is not there, or none of an idempotent producer. Changes nothing. */
-    public StageResult.@Nullable Duplicate find(ByteBuf batchBytes) throws LogFailedException {
+    public StageResult.@Nullable Duplicate findDuplicate(ByteBuf batchBytes) throws LogFailedException {
         health.requireUsable();
-        return appender.find(batchBytes);
+        return appender.findDuplicate(batchBytes);
     }
 
     /**
@@ -157,13 +168,13 @@ public final class PartitionLog {
      * After a write that met a full disk: removes what it left behind, durably, and goes on from what is published. Needs no
      * space, but blocks.
      */
-    public void takeBackFailedWrite() throws IOException {
-        if (!health.ranOut()) {
+    public void rollBackFailedWrite() throws IOException {
+        if (!health.isDiskFull()) {
             throw new IllegalStateException("no write to " + directory + " met a full disk");
         }
-        health.recovered();
+        health.clearFailure();
         try {
-            truncation.takeBack(appender.takeUnfinished(), appender.config());
+            truncation.rollBackFailedWrite(appender.takeUnfinishedSegments(), appender.config());
         } catch (IOException e) {
             throw health.fail("cannot take back a write to " + directory, e);
         }
@@ -173,20 +184,20 @@ public final class PartitionLog {
      * Gives up the memory and the handle that are needed only while the log is written to, if nothing was written since the
      * last call; may write indexes. Reading goes on, by the index files, and writing whenever it comes.
      */
-    public void restIfUnused() throws IOException {
-        requireWritten();
-        if (unusedFrom != contents.nextOffset()) {
-            unusedFrom = contents.nextOffset();
-        } else if (view().holdsIndexes()) {
+    public void releaseResourcesIfIdle() throws IOException {
+        requireUsableAndNothingStaged();
+        if (endOffsetAtIdleCheck != contents.nextOffset()) {
+            endOffsetAtIdleCheck = contents.nextOffset();
+        } else if (view().hasIndexesInMemory()) {
             try {
-                contents.active().rest();
+                contents.active().releaseIdleResources();
             } catch (DiskFullException e) {
                 // The files lack what memory has: it stays there.
                 return;
             } catch (IOException e) {
                 throw health.fail("cannot write indexes to " + directory, e);
             }
-            contents.publish(view().closed());
+            contents.publish(view().closedSegments());
         }
     }
 
@@ -204,10 +215,10 @@ public final class PartitionLog {
      * the durable end. Null only while a sync is under way.
      */
     public @Nullable SyncRequest captureCheckpoint() throws IOException {
-        requireWritten();
+        requireUsableAndNothingStaged();
         try {
             if (!sync.inFlight()) {
-                contents.active().sealTimes();
+                contents.active().appendFinalTimeIndexEntry();
                 contents.active().writeIndexes();
             }
         } catch (DiskFullException e) {
@@ -220,21 +231,21 @@ public final class PartitionLog {
     }
 
     /**
-     * Takes account of a sync's outcome and returns the durable end offset. An error fails the log, see {@link #isBroken}. Success
+     * Takes account of a sync's outcome and returns the durable end offset. An error fails the log, see {@link #isFailed}. Success
      * counts for nothing after a truncation, nor does it matter then that a file was gone.
      */
     public long completeSync(SyncRequest request, @Nullable IOException error) throws IOException {
         boolean current = sync.complete(request, error == null);
         boolean goneByTruncation = !current && error instanceof NoSuchFileException;
-        if (error != null && !goneByTruncation && !health.broken()) {
+        if (error != null && !goneByTruncation && !health.isFailed()) {
             health.fail("cannot sync " + directory, error);
         }
         return sync.durableEndOffset();
     }
 
     /** Whether a failure has ended its use until it is opened again. */
-    public boolean isBroken() {
-        return health.broken();
+    public boolean isFailed() {
+        return health.isFailed();
     }
 
     /** Everything below this offset survives a crash of the machine. */
@@ -246,13 +257,13 @@ public final class PartitionLog {
      * Counts the cuts, each before it is made, from a number that no other log of its directory gets to. So what was said of a
      * log's offsets holds as long as this is the same. Any thread.
      */
-    public long cuts() {
-        return cuts;
+    public long truncationCount() {
+        return truncationCount;
     }
 
     /** Whether {@link #close} has nothing left to sync. */
-    public boolean isSettled() {
-        return appender.nothingStaged() && sync.isSettled(view().logEndOffset());
+    public boolean isFullySynced() {
+        return appender.nothingStaged() && sync.isFullySynced(view().logEndOffset());
     }
 
     /** Everything below this offset survives together with its index entries: what a directory's checkpoint may say. */
@@ -287,12 +298,12 @@ public final class PartitionLog {
      * thread; waits for the disk.
      */
     public @Nullable TimestampOffset maxTimestampOffset(LogView from, long upperBoundOffset) throws IOException {
-        return lookup.find(from, each -> new TimestampSearch(each).latest(upperBoundOffset));
+        return lookup.find(from, each -> new TimestampSearch(each).maxTimestampRecord(upperBoundOffset));
     }
 
     /** Says that this log's leader is in {@code epoch} and appends from {@code startOffset} on. */
     public void assignEpochStart(int epoch, long startOffset) throws LogFailedException {
-        requireWritten();
+        requireUsableAndNothingStaged();
         contents.assignEpochStart(epoch, startOffset);
     }
 
@@ -302,8 +313,8 @@ public final class PartitionLog {
      * state is made anew from what is left. Not between {@link #beginReplacement} and {@link #endReplacement}.
      */
     public void truncateTo(long offset) throws IOException {
-        requireWritten();
-        turnover.requireNotReplacing();
+        requireUsableAndNothingStaged();
+        removal.requireNotReplacing();
         if (offset >= contents.nextOffset()) {
             return;
         }
@@ -311,9 +322,9 @@ public final class PartitionLog {
             truncateFullyAndStartAt(offset);
             return;
         }
-        countCut();
+        countTruncation();
         try {
-            truncation.cutFrom(offset, appender.config());
+            truncation.truncateTo(offset, appender.config());
         } catch (IOException e) {
             throw health.fail("cannot truncate " + directory, e);
         }
@@ -321,11 +332,11 @@ public final class PartitionLog {
 
     /** Throws everything away; the next record gets {@code offset}. Blocks until that is durable. */
     public void truncateFullyAndStartAt(long offset) throws IOException {
-        requireWritten();
-        turnover.requireNotReplacing();
-        countCut();
+        requireUsableAndNothingStaged();
+        removal.requireNotReplacing();
+        countTruncation();
         try {
-            truncation.startOverAt(offset, appender.config());
+            truncation.truncateFullyAndStartAt(offset, appender.config());
         } catch (IOException e) {
             throw health.fail("cannot truncate " + directory, e);
         }
@@ -333,8 +344,8 @@ public final class PartitionLog {
 
     // Only the owner writes it.
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    private void countCut() {
-        cuts++;
+    private void countTruncation() {
+        truncationCount++;
     }
 
     /**
@@ -343,26 +354,26 @@ public final class PartitionLog {
      * bring back what is forgotten here.
      */
     public void advanceLogStart(long offset) throws LogFailedException {
-        requireWritten();
+        requireUsableAndNothingStaged();
         if (offset > contents.nextOffset()) {
             throw new IllegalArgumentException("offset " + offset + " is after the log's end " + contents.nextOffset());
         }
         if (offset > contents.logStartOffset()) {
-            turnover.startAt(offset);
+            removal.advanceLogStart(offset);
         }
     }
 
     /**
-     * As {@link #advanceLogStart}, for an offset from {@link LogView#firstKept}: if it is the log's end, the active segment
+     * As {@link #advanceLogStart}, for an offset from {@link LogView#firstRetainedOffset}: if it is the log's end, the active segment
      * leaves as well, and a new one takes its place.
      */
-    public void dropSegmentsBefore(long offset) throws IOException {
+    public void deleteSegmentsBefore(long offset) throws IOException {
         advanceLogStart(offset);
         if (offset == contents.nextOffset()) {
             roll();
         }
         if (offset > view().segmentBaseOffset(0)) {
-            turnover.startAt(contents.logStartOffset());
+            removal.advanceLogStart(contents.logStartOffset());
         }
     }
 
@@ -375,49 +386,54 @@ public final class PartitionLog {
     public CompactionInput captureCompaction(boolean marksMayGo) throws LogFailedException {
         health.requireUsable();
         return new CompactionInput(
-                directory, view(), appender.config(), producers.tails(), producers.firstOpenTransaction(), marksMayGo);
+                directory,
+                view(),
+                appender.config(),
+                producers.lastBatches(),
+                producers.firstUnstableOffset(),
+                marksMayGo);
     }
 
     /** Agrees to a replacement unless one is under way or its segments have left the log; then its result counts for nothing. */
     public boolean beginReplacement(SegmentReplacement replacement) throws LogFailedException {
         health.requireUsable();
-        return turnover.begin(replacement);
+        return removal.beginReplacement(replacement);
     }
 
     /** Has readers find the new segment from now on; those of the old ones go on. After {@link SegmentReplacement#commit()}. */
     public void publishReplacement(SegmentReplacement replacement) throws LogFailedException {
-        requireWritten();
-        turnover.publish(replacement);
+        requireUsableAndNothingStaged();
+        removal.publishReplacement(replacement);
     }
 
-    /** After {@link SegmentReplacement#settle()}. */
+    /** After {@link SegmentReplacement#finishRenames()}. */
     public void endReplacement() throws LogFailedException {
-        requireWritten();
-        turnover.end();
+        requireUsableAndNothingStaged();
+        removal.endReplacement();
     }
 
     /** The segments that left the log since the last call, to be deleted on a pool thread; null if there are none. */
     public @Nullable SegmentDeletion takeDeletion() {
-        return turnover.takeDeletion();
+        return removal.takeDeletion();
     }
 
     /**
      * Lets go of the files; slices that are being sent keep theirs. A clean close first makes everything durable, with
-     * indexes, so that the next start scans nothing; it blocks unless the log {@link #isSettled()}, and no sync may be under way.
+     * indexes, so that the next start scans nothing; it blocks unless the log {@link #isFullySynced()}, and no sync may be under way.
      */
     public void close(boolean clean) throws IOException {
         appender.release();
         try {
             if (clean) {
                 health.requireUsable();
-                turnover.requireNotReplacing();
-                SyncRequest request = isSettled() ? null : captureCheckpoint();
+                removal.requireNotReplacing();
+                SyncRequest request = isFullySynced() ? null : captureCheckpoint();
                 if (request != null) {
                     request.run();
                     sync.complete(request, true);
                 }
-                sync.requireSettled(contents.nextOffset());
-                replay.keepForNextStart(view(), producers);
+                sync.requireFullySynced(contents.nextOffset());
+                producerStore.takeSnapshot(view(), producers);
             }
         } finally {
             if (!closed) {
@@ -430,11 +446,11 @@ public final class PartitionLog {
 
     private void releaseFiles() throws IOException {
         // Whoever closes a log may delete it next.
-        turnover.abandon();
-        for (Segment segment : view().closed()) {
+        removal.abandon();
+        for (Segment segment : view().closedSegments()) {
             segment.file().retire();
         }
-        view().active().file().retire();
+        view().activeSegment().file().retire();
     }
 
     /** Forgets producers that were silent for longer than the configured time. */
@@ -452,7 +468,7 @@ public final class PartitionLog {
         return producers.count();
     }
 
-    private void requireWritten() throws LogFailedException {
+    private void requireUsableAndNothingStaged() throws LogFailedException {
         health.requireUsable();
         appender.requireNothingStaged();
     }

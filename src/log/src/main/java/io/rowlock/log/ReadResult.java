@@ -1,5 +1,7 @@
 package io.rowlock.log;
 
+import io.rowlock.log.file.FileRecords;
+
 /** What a read found. */
 public sealed interface ReadResult {
 

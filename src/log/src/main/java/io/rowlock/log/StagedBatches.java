@@ -1,6 +1,9 @@
 package io.rowlock.log;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.log.producer.ProducerStateStore;
+import io.rowlock.log.segment.ActiveSegment;
+import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,19 +62,19 @@ final class StagedBatches {
     private Segment[] withClosed(Segment[] segments, ActiveSegment last, StagedGroup next, SyncState sync)
             throws IOException {
         Segment segment = last.close();
-        next.segment().begin();
+        next.segment().initializeFiles();
         byte[] snapshot = next.producerSnapshot();
         if (snapshot != null) {
-            ProducerReplay.write(disk, directory, next.segment().baseOffset(), snapshot);
+            ProducerStateStore.writeSnapshot(disk, directory, next.segment().baseOffset(), snapshot);
         }
-        sync.rolled(segment);
+        sync.onRoll(segment);
         Segment[] grown = Arrays.copyOf(segments, segments.length + 1);
         grown[segments.length] = segment;
         return grown;
     }
 
     /** The segments that come after {@code current}. */
-    List<ActiveSegment> begun(ActiveSegment current) {
+    List<ActiveSegment> newSegments(ActiveSegment current) {
         return groups.stream()
                 .map(StagedGroup::segment)
                 .filter(segment -> segment != current)

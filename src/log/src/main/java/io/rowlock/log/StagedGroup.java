@@ -1,6 +1,7 @@
 package io.rowlock.log;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.log.segment.ActiveSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

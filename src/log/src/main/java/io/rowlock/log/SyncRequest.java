@@ -1,5 +1,9 @@
 package io.rowlock.log;
 
+import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.file.PartitionMetadataFile;
+import io.rowlock.log.segment.ActiveSegment;
+import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
@@ -86,7 +90,7 @@ public final class SyncRequest {
             long next =
                     i + 1 < closedSegments.size() ? closedSegments.get(i + 1).baseOffset() : active.baseOffset();
             Path snapshot = LogFiles.snapshot(directory, next);
-            syncIfThere(snapshot);
+            syncIfExists(snapshot);
         }
         active.file().sync();
         if (withIndexes) {
@@ -98,7 +102,7 @@ public final class SyncRequest {
             disk.syncDirectory(directory);
         }
         if (withMetadata) {
-            PartitionMetadata.sync(disk, directory);
+            PartitionMetadataFile.sync(disk, directory);
         }
     }
 
@@ -112,7 +116,7 @@ public final class SyncRequest {
         }
     }
 
-    private void syncIfThere(Path path) throws IOException {
+    private void syncIfExists(Path path) throws IOException {
         try {
             ActiveSegment.sync(disk, path);
         } catch (NoSuchFileException e) {

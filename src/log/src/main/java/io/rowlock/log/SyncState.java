@@ -1,5 +1,9 @@
 package io.rowlock.log;
 
+import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
@@ -62,7 +66,7 @@ final class SyncState {
         return inFlight;
     }
 
-    void rolled(Segment closed) {
+    void onRoll(Segment closed) {
         unsynced.add(closed);
         newFiles = true;
     }
@@ -92,7 +96,7 @@ final class SyncState {
     }
 
     /** Whether everything is durable, with indexes: the next start scans nothing although nothing is synced now. */
-    boolean isSettled(long logEndOffset) {
+    boolean isFullySynced(long logEndOffset) {
         return !inFlight && recoveryPoint == logEndOffset && !epochsChanged && !epochsPostponed && unsynced.isEmpty();
     }
 
@@ -108,7 +112,7 @@ final class SyncState {
                 generation,
                 view.logEndOffset(),
                 List.copyOf(unsynced),
-                view.active(),
+                view.activeSegment(),
                 withIndexes,
                 newFiles,
                 metadataUnsynced,
@@ -116,13 +120,13 @@ final class SyncState {
         for (Segment segment : unsynced) {
             retain(segment.file());
         }
-        retain(view.active().file());
-        handOver();
+        retain(view.activeSegment().file());
+        beginSync();
         inFlight = true;
         return request;
     }
 
-    private void handOver() {
+    private void beginSync() {
         beingSynced.addAll(unsynced);
         unsynced.clear();
         captured = new Captured(newFiles, epochsChanged, epochsPostponed, epochAssigned);
@@ -133,7 +137,7 @@ final class SyncState {
     }
 
     /** The next sync has to cover all of it again: what of this one is durable, and still so, nobody knows. */
-    private void takeBack() {
+    private void requeue() {
         unsynced.addAll(0, beingSynced);
         newFiles |= captured.newFiles();
         epochsChanged |= captured.epochsChanged();
@@ -165,7 +169,7 @@ final class SyncState {
                     request.withIndexes() ? durableEndOffset : Math.max(recoveryPoint, request.activeBaseOffset());
         }
         if (!synced || !current) {
-            takeBack();
+            requeue();
         }
         beingSynced.clear();
         captured = Captured.NOTHING;
@@ -173,7 +177,7 @@ final class SyncState {
     }
 
     /** The log ends at {@code offset} now, in an active segment from {@code activeBase} on; older syncs count for nothing. */
-    void truncated(long offset, long activeBase) {
+    void onTruncation(long offset, long activeBase) {
         // A sync under way may end at a file that is gone, before it comes to the epochs that it was to write.
         epochsChanged |= inFlight;
         generation++;
@@ -185,22 +189,22 @@ final class SyncState {
     }
 
     /** None of the segments so far is there any more. */
-    void startOver() {
+    void onFullTruncation() {
         unsynced.clear();
         beingSynced.clear();
     }
 
     /** Throws unless the next start finds everything as it is. */
-    void requireSettled(long logEndOffset) throws IOException {
+    void requireFullySynced(long logEndOffset) throws IOException {
         if (inFlight) {
             throw new IllegalStateException(directory + " is being synced");
         }
-        if (!isSettled(logEndOffset)) {
+        if (!isFullySynced(logEndOffset)) {
             throw new DiskFullException("there was no space for the indexes or leader epochs of " + directory, null);
         }
     }
 
-    void deleted(Segment segment) {
+    void onSegmentDeleted(Segment segment) {
         unsynced.remove(segment);
         beingSynced.remove(segment);
     }

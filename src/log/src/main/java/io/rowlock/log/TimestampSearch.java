@@ -1,5 +1,11 @@
 package io.rowlock.log;
 
+import io.rowlock.log.file.BatchScanner;
+import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.index.IndexFile;
+import io.rowlock.log.index.SpilledIndex;
+import io.rowlock.log.index.TimeIndex;
+import io.rowlock.log.segment.SegmentDeletedException;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
@@ -10,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class TimestampSearch {
 
     /** More than any batch holds in practice; it keeps a batch that was made to grow from filling the heap. */
-    private static final long MAX_PLAIN_BYTES = 1L << 30;
+    private static final long DECOMPRESSED_BYTES_MAX = 1L << 30;
 
     private final LogView view;
 
@@ -21,7 +27,7 @@ final class TimestampSearch {
     @Nullable
     TimestampOffset firstAtOrAfter(long timestamp, long upperBoundOffset) throws IOException {
         long upperBound = Math.min(upperBoundOffset, view.logEndOffset());
-        for (int i = view.segmentOf(view.logStartOffset()); i < view.segmentCount(); i++) {
+        for (int i = view.segmentIndexOf(view.logStartOffset()); i < view.segmentCount(); i++) {
             if (view.segmentBaseOffset(i) >= upperBound) {
                 return null;
             }
@@ -36,11 +42,11 @@ final class TimestampSearch {
     }
 
     @Nullable
-    TimestampOffset latest(long upperBoundOffset) throws IOException {
+    TimestampOffset maxTimestampRecord(long upperBoundOffset) throws IOException {
         long upperBound = Math.min(upperBoundOffset, view.logEndOffset());
         long found = RecordBatch.NO_TIMESTAMP;
         TimestampOffset latest = null;
-        for (int i = view.segmentOf(view.logStartOffset());
+        for (int i = view.segmentIndexOf(view.logStartOffset());
                 i < view.segmentCount() && view.segmentBaseOffset(i) < upperBound;
                 i++) {
             long claimed = maxTimestamp(i);
@@ -88,7 +94,7 @@ final class TimestampSearch {
     private long newestFrom(long from, int i, long upperBound) throws IOException {
         SegmentFile file = view.segmentFile(i);
         if (!file.tryRetain()) {
-            throw new SegmentGoneException(file.path());
+            throw new SegmentDeletedException(file.path());
         }
         try (LogReader.Lookup lookup = new LogReader.Lookup(view, i)) {
             long newest = RecordBatch.NO_TIMESTAMP;
@@ -120,13 +126,13 @@ final class TimestampSearch {
     }
 
     private long maxTimestamp(int i) throws IOException {
-        return i == view.closed().length ? view.activeMaxTimestamp() : view.closed()[i].maxTimestamp();
+        return i == view.closedSegments().length ? view.activeMaxTimestamp() : view.closedSegments()[i].maxTimestamp();
     }
 
     private @Nullable TimestampOffset searchSegment(int i, long timestamp, long upperBound) throws IOException {
         SegmentFile file = view.segmentFile(i);
         if (!file.tryRetain()) {
-            throw new SegmentGoneException(file.path());
+            throw new SegmentDeletedException(file.path());
         }
         try (LogReader.Lookup lookup = new LogReader.Lookup(view, i)) {
             long from = Math.max(
@@ -155,12 +161,12 @@ final class TimestampSearch {
     }
 
     private <T> T inTimeIndex(int i, TimeLookup<T> lookup) throws IOException {
-        if (i == view.closed().length) {
-            try (ReleasedIndex.Times released = view.openReleasedTimes()) {
-                return lookup.in(released == null ? view.activeTimes() : released);
+        if (i == view.closedSegments().length) {
+            try (SpilledIndex.Times released = view.openSpilledTimeIndex()) {
+                return lookup.in(released == null ? view.activeTimeIndex() : released);
             }
         }
-        try (IndexFile.Times times = view.closed()[i].openTimeIndex()) {
+        try (IndexFile.Times times = view.closedSegments()[i].openTimeIndex()) {
             return lookup.in(times);
         }
     }
@@ -169,7 +175,7 @@ final class TimestampSearch {
             throws IOException {
         int position = scanner.position();
         RecordBatch batch = scanner.load();
-        try (RecordReader reader = RecordReader.open(batch, MAX_PLAIN_BYTES)) {
+        try (RecordReader reader = RecordReader.open(batch, DECOMPRESSED_BYTES_MAX)) {
             while (reader.next()) {
                 boolean visible = reader.offset() >= view.logStartOffset() && reader.offset() < upperBound;
                 if (visible && reader.timestamp() >= timestamp) {

@@ -11,7 +11,7 @@ public record TopicPartition(String topic, int partition) {
     }
 
     /** The partition that a directory of this name holds, or null for a name of another shape. */
-    static @Nullable TopicPartition parse(String directoryName) {
+    public static @Nullable TopicPartition parse(String directoryName) {
         int dash = directoryName.lastIndexOf('-');
         String digits = directoryName.substring(dash + 1);
         if (dash <= 0 || digits.isEmpty() || digits.length() > 9) {

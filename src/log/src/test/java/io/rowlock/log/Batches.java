@@ -6,18 +6,18 @@ import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.nio.charset.StandardCharsets;
 
 /** Batches for tests. */
-final class Batches {
+public final class Batches {
 
     private Batches() {}
 
     /** A batch of {@code count} records with timestamps from {@code timestamp} on and small values. */
-    static ByteBuf plain(int count, long timestamp) {
+    public static ByteBuf plain(int count, long timestamp) {
         return fill(new RecordBatchBuilder(CompressionType.NONE), count, timestamp, 8)
                 .build();
     }
 
     /** A batch of one record that takes exactly {@code bytes}. */
-    static ByteBuf ofSize(int bytes) {
+    public static ByteBuf ofSize(int bytes) {
         int valueBytes = Math.max(0, bytes - 80);
         while (true) {
             ByteBuf batch = fill(new RecordBatchBuilder(CompressionType.NONE), 1, 1, valueBytes)
@@ -32,7 +32,7 @@ final class Batches {
         }
     }
 
-    static ByteBuf ofProducer(long id, int epoch, int sequence, int count) {
+    public static ByteBuf ofProducer(long id, int epoch, int sequence, int count) {
         return fill(new RecordBatchBuilder(CompressionType.NONE).producer(id, (short) epoch, sequence), count, 1, 8)
                 .build();
     }

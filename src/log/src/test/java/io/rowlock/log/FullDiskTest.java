@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.StageResult.Staged;
+import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.ports.DiskFullException;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.DiskFaults;
@@ -38,7 +40,7 @@ class FullDiskTest {
         for (int room = 0; room < 4 * AFTER * BATCH; room += 13) {
             PartitionLog log = freshLog(room);
             if (writeMeetsFullDisk(log)) {
-                log.takeBackFailedWrite();
+                log.rollBackFailedWrite();
                 assertIsAsBefore(log);
                 disk.setCapacity(Long.MAX_VALUE);
                 stage(log);
@@ -58,7 +60,7 @@ class FullDiskTest {
             PartitionLog log = freshLog(room);
             boolean takenBack = writeMeetsFullDisk(log);
             if (takenBack && room % 2 == 0) {
-                log.takeBackFailedWrite();
+                log.rollBackFailedWrite();
                 disk.setCapacity(Long.MAX_VALUE);
                 stage(log);
                 log.write();
@@ -153,7 +155,7 @@ class FullDiskTest {
         }
         assertThat(failure).isNotNull();
         log.completeSync(request, failure);
-        assertThatThrownBy(log::takeBackFailedWrite).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(log::rollBackFailedWrite).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> log.stage(Batches.plain(1, 1), 0, AppendOrigin.CLIENT))
                 .isInstanceOfSatisfying(
                         LogFailedException.class,
@@ -193,7 +195,7 @@ class FullDiskTest {
                 new UUID(7, 8),
                 CONFIG,
                 new ProducerStateConfig(60_000, 10),
-                new LogOpening(clean, 0, 0, (recoveryPoint, logStart) -> {}));
+                new LogOpenContext(clean, 0, 0, (recoveryPoint, logStart) -> {}));
     }
 
     private static void stage(PartitionLog log) throws IOException {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.log.ReadResult.FetchSlice;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.file.FileHandleCache;
+import io.rowlock.log.index.RecentBatches;
+import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.testkit.DiskFaults;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
@@ -20,7 +24,7 @@ class HotReadTest {
 
     private final SimDisk disk = new SimDisk(1);
     private final LogEnvironment environment =
-            new LogEnvironment(disk, new SimClock(), new SimRandom(1), new OpenFiles(1));
+            new LogEnvironment(disk, new SimClock(), new SimRandom(1), new FileHandleCache(1));
 
     @Test
     void noReadIsHotOfAFileThatWouldHaveToBeOpened() throws IOException {
@@ -29,7 +33,7 @@ class HotReadTest {
         append(log);
         assertThat(log.view().isHot(0)).isTrue();
         append(open(directory, 1));
-        assertThat(log.view().active().file().isOpen()).isFalse();
+        assertThat(log.view().activeSegment().file().isOpen()).isFalse();
         assertThat(log.view().isHot(0)).isFalse();
         assertThat(log.view().isHot(1))
                 .as("there is nothing to read at the end")
@@ -46,9 +50,9 @@ class HotReadTest {
         PartitionLog other = open(directory, 1);
         append(log);
         append(other);
-        assertThat(other.view().active().file().isUnsynced()).isTrue();
+        assertThat(other.view().activeSegment().file().isUnsynced()).isTrue();
         send(log);
-        assertThat(other.view().active().file().isUnsynced()).isTrue();
+        assertThat(other.view().activeSegment().file().isUnsynced()).isTrue();
     }
 
     /** Nor does it open the index, which a log gives up from memory while nothing is written. */
@@ -58,9 +62,9 @@ class HotReadTest {
         for (int i = 0; i < 200; i++) {
             append(log);
         }
-        log.restIfUnused();
-        log.restIfUnused();
-        assertThat(log.view().holdsIndexes()).isFalse();
+        log.releaseResourcesIfIdle();
+        log.releaseResourcesIfIdle();
+        assertThat(log.view().hasIndexesInMemory()).isFalse();
         append(log);
         append(log);
         assertThat(log.view().isHot(200)).isTrue();
@@ -79,8 +83,8 @@ class HotReadTest {
         for (int i = 0; i < 200; i++) {
             append(log);
         }
-        log.restIfUnused();
-        log.restIfUnused();
+        log.releaseResourcesIfIdle();
+        log.releaseResourcesIfIdle();
         for (int i = 0; i < 2 * RecentBatches.MAX_ENTRIES; i++) {
             append(log);
         }

@@ -6,6 +6,8 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.log.LogModel.Batch;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.StageResult.Duplicate;
+import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.file.FileRecords;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.testkit.SimRandom;

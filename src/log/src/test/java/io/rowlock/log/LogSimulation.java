@@ -7,6 +7,13 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.log.LogModel.Batch;
 import io.rowlock.log.StageResult.Rejected;
 import io.rowlock.log.StageResult.Staged;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.LogStartUpdate;
+import io.rowlock.log.file.FileHandleCache;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.log.retention.ExpiryCheck;
+import io.rowlock.log.retention.RetentionConfig;
+import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.RandomSource;
@@ -63,8 +70,8 @@ final class LogSimulation {
 
     private LogConfig config;
     private int mostSegmentBytes;
-    private final DiskTrouble trouble;
-    private final HistoryTally tally = new HistoryTally();
+    private final SimulatedDiskFault trouble;
+    private final SimulationStats tally = new SimulationStats();
     private final LogModel model = new LogModel();
     private final Map<Long, Integer> nextSequences = new TreeMap<>();
 
@@ -87,11 +94,11 @@ final class LogSimulation {
 
     /** A history on a simulated disk, whose troubles the seed chooses. */
     LogSimulation(long seed) {
-        this(seed, DiskTrouble.of(seed), new SimDisk(seed ^ 0x5eed), Path.of("/data"));
+        this(seed, SimulatedDiskFault.of(seed), new SimDisk(seed ^ 0x5eed), Path.of("/data"));
     }
 
     /** A history on any disk, in an empty directory. */
-    LogSimulation(long seed, DiskTrouble trouble, Disk anyDisk, Path root) {
+    LogSimulation(long seed, SimulatedDiskFault trouble, Disk anyDisk, Path root) {
         this.random = new SimRandom(seed);
         this.root = root;
         this.disk = anyDisk instanceof SimDisk simulated ? simulated : null;
@@ -103,7 +110,7 @@ final class LogSimulation {
         }
         this.config = randomConfig();
         this.mostSegmentBytes = config.segmentBytes();
-        this.openFilesMax = random.chance(300) ? OpenFiles.DEFAULT_MAX : 1 + random.nextInt(3);
+        this.openFilesMax = random.chance(300) ? FileHandleCache.DEFAULT_MAX : 1 + random.nextInt(3);
     }
 
     private LogConfig randomConfig() {
@@ -117,7 +124,7 @@ final class LogSimulation {
     }
 
     /** Goes through {@code steps} random operations, and says what happened. */
-    HistoryTally run(int steps) throws IOException {
+    SimulationStats run(int steps) throws IOException {
         start();
         for (int i = 0; i < steps; i++) {
             if (disk != null && random.chance(100)) {
@@ -151,7 +158,7 @@ final class LogSimulation {
             return 0;
         }
         DiskEvents events = disk.events();
-        return DiskTrouble.FAILURES.stream().mapToLong(events::of).sum();
+        return SimulatedDiskFault.FAILURES.stream().mapToLong(events::of).sum();
     }
 
     /** One operation more is one line here. */
@@ -185,7 +192,7 @@ final class LogSimulation {
                 log().updateConfig(config);
             }
             default -> {
-                if (trouble == DiskTrouble.FLIPPED_BITS) {
+                if (trouble == SimulatedDiskFault.FLIPPED_BITS) {
                     flipBit();
                 }
             }
@@ -230,7 +237,7 @@ final class LogSimulation {
 
     /** Returns whether there was room. Where there was none, the log takes back what it began and goes on. */
     private boolean write(PartitionLog current) throws IOException {
-        SimDisk full = trouble == DiskTrouble.FULL && random.chance(150) ? disk : null;
+        SimDisk full = trouble == SimulatedDiskFault.FULL && random.chance(150) ? disk : null;
         if (full == null) {
             current.write();
             return true;
@@ -244,7 +251,7 @@ final class LogSimulation {
                 throw e;
             }
             tally.count("writes taken back on a full disk");
-            current.takeBackFailedWrite();
+            current.rollBackFailedWrite();
             recount();
             assertThat(current.view().logEndOffset()).isEqualTo(model.end);
             return false;
@@ -336,7 +343,7 @@ final class LogSimulation {
     private void raiseStart(long offset) throws IOException {
         perhapsStart = Math.max(model.start, offset);
         try {
-            directory().raiseLogStarts(List.of(new LogStart(PARTITION, offset, log().cuts())));
+            directory().raiseLogStarts(List.of(new LogStartUpdate(PARTITION, offset, log().truncationCount())));
         } catch (IOException e) {
             throw new LogFailedException("log start", e);
         }
@@ -437,9 +444,9 @@ final class LogSimulation {
                 random.chance(500) ? random.nextInt(300) : RetentionConfig.UNLIMITED,
                 random.chance(500) ? random.nextInt(4 * config.segmentBytes()) : RetentionConfig.UNLIMITED,
                 0);
-        long offset = log().view().firstKept(retention, durable, clock.wallMillis(), new ExpiryCheck(0));
+        long offset = log().view().firstRetainedOffset(retention, durable, clock.wallMillis(), new ExpiryCheck(0));
         raiseStart(offset);
-        log().dropSegmentsBefore(offset);
+        log().deleteSegmentsBefore(offset);
         model.start = perhapsStart;
         perhapsStart = 0;
         assertThat(log().view().logStartOffset()).isEqualTo(model.start);
@@ -456,9 +463,9 @@ final class LogSimulation {
     }
 
     private void rest() throws IOException {
-        log().restIfUnused();
-        log().restIfUnused();
-        assertThat(log().view().holdsIndexes()).isFalse();
+        log().releaseResourcesIfIdle();
+        log().releaseResourcesIfIdle();
+        assertThat(log().view().hasIndexesInMemory()).isFalse();
         if (random.chance(500)) {
             checkAll();
         }
@@ -579,7 +586,7 @@ final class LogSimulation {
     }
 
     private void openDirectory() throws IOException {
-        LogEnvironment environment = new LogEnvironment(anyDisk, clock, chance, new OpenFiles(openFilesMax));
+        LogEnvironment environment = new LogEnvironment(anyDisk, clock, chance, new FileHandleCache(openFilesMax));
         directory = LogDirectory.open(environment, root);
     }
 
@@ -610,7 +617,7 @@ final class LogSimulation {
             return;
         }
         LogView view = log().view();
-        int segment = view.segmentOf(victim.header.baseOffset());
+        int segment = view.segmentIndexOf(victim.header.baseOffset());
         Path file = view.segmentFile(segment).path();
         int position = positionOf(view, segment, victim);
         kill();

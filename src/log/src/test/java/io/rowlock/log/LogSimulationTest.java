@@ -57,7 +57,7 @@ class LogSimulationTest {
     void keepsWhatIsDurableWhateverTheDiskDoes() {
         int count = Integer.getInteger("rowlock.log.histories", HISTORIES);
         long first = Long.getLong("rowlock.log.seed", 0);
-        HistoryTally tally = new HistoryTally();
+        SimulationStats tally = new SimulationStats();
         // Recovery warns of every cut; that is its duty, and a hundred thousand lines.
         try (QuietLog quiet = new QuietLog("io.rowlock.log")) {
             for (long seed = first; seed < first + count; seed++) {
@@ -73,7 +73,7 @@ class LogSimulationTest {
         }
     }
 
-    private static HistoryTally run(long seed) {
+    private static SimulationStats run(long seed) {
         try {
             return new LogSimulation(seed).run(STEPS);
         } catch (IOException | RuntimeException | AssertionError e) {
@@ -90,7 +90,7 @@ class LogSimulationTest {
     void holdsOnARealDiskAcrossKills(@ForAll long seed) throws IOException {
         Path root = Files.createTempDirectory("rowlock-log");
         try {
-            new LogSimulation(seed, DiskTrouble.NONE, new RealDisk(), root.resolve("data")).run(STEPS);
+            new LogSimulation(seed, SimulatedDiskFault.NONE, new RealDisk(), root.resolve("data")).run(STEPS);
         } finally {
             delete(root);
         }

@@ -11,6 +11,14 @@ import io.rowlock.log.ReadResult.OffsetOutOfRange;
 import io.rowlock.log.StageResult.Duplicate;
 import io.rowlock.log.StageResult.Rejected;
 import io.rowlock.log.StageResult.Staged;
+import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.file.FileRecords;
+import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.index.TimeIndex;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.log.retention.ExpiryCheck;
+import io.rowlock.log.retention.RetentionConfig;
+import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.TimestampType;
@@ -306,19 +314,19 @@ class PartitionLogTest {
     void theActiveSegmentGoesOnlyIfNothingCameSince() throws IOException {
         PartitionLog log = open();
         append(log, 11);
-        log.dropSegmentsBefore(10);
+        log.deleteSegmentsBefore(10);
         assertThat(log.view().segmentCount()).isEqualTo(1);
         assertThat(log.view().logStartOffset()).isEqualTo(10);
         append(log, 1);
-        log.dropSegmentsBefore(11);
+        log.deleteSegmentsBefore(11);
         assertThat(log.view().segmentBaseOffset(0)).as("12 is there meanwhile").isEqualTo(10);
         assertThat(log.view().logStartOffset()).isEqualTo(11);
-        log.dropSegmentsBefore(12);
+        log.deleteSegmentsBefore(12);
         assertThat(log.view().segmentCount()).isEqualTo(1);
         assertThat(log.view().segmentBaseOffset(0)).isEqualTo(12);
         assertThat(log.view().sizeInBytes()).isZero();
         assertThat(log.view().logEndOffset()).isEqualTo(12);
-        log.dropSegmentsBefore(12);
+        log.deleteSegmentsBefore(12);
         assertThat(log.view().segmentBaseOffset(0)).isEqualTo(12);
         append(log, 1);
         assertThat(read(log, 12, 13, 1)).isEqualTo(BATCH);
@@ -330,9 +338,9 @@ class PartitionLogTest {
         append(log, 3);
         log.advanceLogStart(3);
         assertThat(log.view().sizeInBytes()).isEqualTo(3 * BATCH);
-        assertThat(log.view().firstKept(RetentionConfig.KEEP_ALL, 3, 0, new ExpiryCheck(0)))
+        assertThat(log.view().firstRetainedOffset(RetentionConfig.KEEP_ALL, 3, 0, new ExpiryCheck(0)))
                 .isEqualTo(3);
-        log.dropSegmentsBefore(3);
+        log.deleteSegmentsBefore(3);
         assertThat(log.view().sizeInBytes()).isZero();
         assertThat(Objects.requireNonNull(log.takeDeletion()).run()).isTrue();
     }
@@ -342,7 +350,7 @@ class PartitionLogTest {
         PartitionLog log = open();
         log.stage(Batches.ofProducer(7, 0, 0, 1), 1, AppendOrigin.CLIENT);
         log.write();
-        log.dropSegmentsBefore(log.view().logEndOffset());
+        log.deleteSegmentsBefore(log.view().logEndOffset());
         log.close(false);
         PartitionLog reopened = open();
         assertThat(reopened.producerCount()).isEqualTo(1);
@@ -529,11 +537,11 @@ class PartitionLogTest {
         disk.losePower();
         // Were it scanned, this would be found.
         disk.flipBit(LogFiles.log(DIRECTORY, 20), 150, 1);
-        PartitionLog again = open(new LogOpening(true, log.recoveryPoint(), 0, (recoveryPoint, logStart) -> {}));
+        PartitionLog again = open(new LogOpenContext(true, log.recoveryPoint(), 0, (recoveryPoint, logStart) -> {}));
         assertThat(again.view().logEndOffset()).isEqualTo(25);
         assertThat(again.durableEndOffset()).isEqualTo(25);
         again.close(false);
-        assertThatThrownBy(() -> open(LogOpening.unknown())).isInstanceOf(CorruptLogException.class);
+        assertThatThrownBy(() -> open(LogOpenContext.unknown())).isInstanceOf(CorruptLogException.class);
     }
 
     private void append(PartitionLog log, int batches) throws IOException {
@@ -544,10 +552,10 @@ class PartitionLogTest {
     }
 
     private PartitionLog open() throws IOException {
-        return open(LogOpening.unknown());
+        return open(LogOpenContext.unknown());
     }
 
-    private PartitionLog open(LogOpening opening) throws IOException {
+    private PartitionLog open(LogOpenContext opening) throws IOException {
         LogEnvironment environment = new LogEnvironment(disk, clock, new SimRandom(3));
         return PartitionLog.open(environment, DIRECTORY, TOPIC, config, ProducerStateConfig.DEFAULT, opening);
     }

@@ -16,7 +16,7 @@ public final class BoundedLog {
     private final long spanNanos;
     private long spanStart;
     private int lines;
-    private long leftOut;
+    private long suppressed;
 
     /** At most {@code linesMax} lines in each {@code span}. */
     public BoundedLog(System.Logger logger, Clock clock, int linesMax, Duration span) {
@@ -55,12 +55,12 @@ public final class BoundedLog {
             lines = 0;
         }
         if (lines >= linesMax) {
-            leftOut++;
+            suppressed++;
             return -1;
         }
         lines++;
-        long before = leftOut;
-        leftOut = 0;
+        long before = suppressed;
+        suppressed = 0;
         return before;
     }
 }

@@ -16,7 +16,7 @@ import java.time.Duration;
  *     many, reading pauses
  * @param idleMax a connection without requests that neither receives nor sends for so long is closed: Kafka's {@code
  *     connections.max.idle.ms}; zero for never
- * @param lastResortMax how long a frame may take that is received although the node's budget is spent
+ * @param overdraftTimeout how long a frame may take that is received although the node's budget is spent
  */
 public record ConnectionLimits(
         int frameBytesMax,
@@ -25,7 +25,7 @@ public record ConnectionLimits(
         int inFlightBytesMax,
         int pendingWriteBytesMax,
         Duration idleMax,
-        Duration lastResortMax) {
+        Duration overdraftTimeout) {
 
     /** The largest frame that fits into one buffer together with its length field and room to round up. */
     public static final int FRAME_BYTES_LIMIT = Integer.MAX_VALUE - 1024;
@@ -36,8 +36,8 @@ public record ConnectionLimits(
         requireRange("inFlightRequestsMax", inFlightRequestsMax, 1, Integer.MAX_VALUE);
         requireRange("inFlightBytesMax", inFlightBytesMax, 1, Integer.MAX_VALUE);
         requireRange("pendingWriteBytesMax", pendingWriteBytesMax, 1, Integer.MAX_VALUE);
-        if (idleMax.isNegative() || lastResortMax.isNegative() || lastResortMax.isZero()) {
-            throw new IllegalArgumentException("idleMax " + idleMax + " or lastResortMax " + lastResortMax);
+        if (idleMax.isNegative() || overdraftTimeout.isNegative() || overdraftTimeout.isZero()) {
+            throw new IllegalArgumentException("idleMax " + idleMax + " or lastResortMax " + overdraftTimeout);
         }
     }
 
@@ -61,7 +61,7 @@ public record ConnectionLimits(
                 inFlightBytesMax,
                 pendingWriteBytesMax,
                 idleMax,
-                lastResortMax);
+                overdraftTimeout);
     }
 
     public ConnectionLimits withReceiveBytes(int bytes) {
@@ -72,17 +72,17 @@ public record ConnectionLimits(
                 inFlightBytesMax,
                 pendingWriteBytesMax,
                 idleMax,
-                lastResortMax);
+                overdraftTimeout);
     }
 
     public ConnectionLimits withInFlight(int requests, int bytes) {
         return new ConnectionLimits(
-                frameBytesMax, receiveBytes, requests, bytes, pendingWriteBytesMax, idleMax, lastResortMax);
+                frameBytesMax, receiveBytes, requests, bytes, pendingWriteBytesMax, idleMax, overdraftTimeout);
     }
 
     public ConnectionLimits withPendingWriteBytesMax(int bytes) {
         return new ConnectionLimits(
-                frameBytesMax, receiveBytes, inFlightRequestsMax, inFlightBytesMax, bytes, idleMax, lastResortMax);
+                frameBytesMax, receiveBytes, inFlightRequestsMax, inFlightBytesMax, bytes, idleMax, overdraftTimeout);
     }
 
     public ConnectionLimits withIdleMax(Duration idle) {
@@ -93,7 +93,7 @@ public record ConnectionLimits(
                 inFlightBytesMax,
                 pendingWriteBytesMax,
                 idle,
-                lastResortMax);
+                overdraftTimeout);
     }
 
     private static void requireRange(String name, int value, int min, int max) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * arrives in pieces is copied only where the buffer ends; buffers that others filled are taken too. A buffer for a long
  * frame grows with what has arrived, never by what the length field claims. Confined to the connection's event loop.
  */
-final class FrameReader {
+public final class FrameReader {
     static final int LENGTH_BYTES = 4;
     /** What is read without asking the budget, so that small requests pass when it is spent. */
     static final int SMALL_BYTES = 512;
@@ -21,7 +21,7 @@ final class FrameReader {
     private final MemoryBudget budget;
     private final int frameBytesMax;
     private final int receiveBytes;
-    private final ReceiveSize size;
+    private final ReceiveBufferSizer size;
     private @Nullable ReceiveBuffer current;
     private long heldBytes;
 
@@ -30,17 +30,16 @@ final class FrameReader {
         this.budget = budget;
         this.frameBytesMax = limits.frameBytesMax();
         this.receiveBytes = limits.receiveBytes();
-        this.size = new ReceiveSize(receiveBytes);
+        this.size = new ReceiveBufferSizer(receiveBytes);
     }
 
     /** Bytes of buffers that frames in somebody's hands keep alive, besides the one that is being filled. */
-    long heldBytes() {
+    public long heldBytes() {
         return heldBytes;
     }
 
     /** The buffer that the next frame, or the frame just returned, lies in. */
-    @Nullable
-    ReceiveBuffer current() {
+    public @Nullable ReceiveBuffer current() {
         return current;
     }
 
@@ -74,7 +73,7 @@ final class FrameReader {
 
     private ByteBuf roomBehindUnread(ReceiveBuffer begun) {
         int larger = nextCapacity(begun, false);
-        boolean small = begun.bytes.capacity() < Math.min(larger, Math.max(size.least(), frameBytes(begun)));
+        boolean small = begun.bytes.capacity() < Math.min(larger, Math.max(size.min(), frameBytes(begun)));
         if (begun.own && !begun.overdrawn && small && budget.tryReserve(larger)) {
             moveTo(allocate(larger));
         }
@@ -86,7 +85,8 @@ final class FrameReader {
     }
 
     /** Takes over a reference of {@code chunk}, whose readable bytes follow those received before. */
-    @SuppressWarnings("ReferenceEquality") // the very buffer, not one of equal content
+    @SuppressWarnings("ReferenceEquality")
+    public // the very buffer, not one of equal content
     void received(ByteBuf chunk) {
         ReceiveBuffer c = current;
         if (c != null && c.bytes == chunk) {
@@ -121,12 +121,11 @@ final class FrameReader {
 
     /**
      * The next whole frame without its length field, as a slice that holds a reference, lent out of {@link #current()}
-     * until {@link #takeBack}; null if none has arrived.
+     * until {@link #reclaim}; null if none has arrived.
      *
      * @throws FrameException if the length field is negative or above the limit
      */
-    @Nullable
-    ByteBuf next() throws FrameException {
+    public @Nullable ByteBuf next() throws FrameException {
         ReceiveBuffer c = current;
         if (c == null || c.unread() < LENGTH_BYTES) {
             return null;
@@ -136,7 +135,7 @@ final class FrameReader {
         int length = bytes.getInt(start);
         if (length < 0 || length > frameBytesMax) {
             throw new FrameException("a frame of " + length + " bytes; at most " + frameBytesMax + " are accepted"
-                    + OtherProtocol.hint(length));
+                    + ProtocolHint.hint(length));
         }
         if (bytes.readableBytes() - LENGTH_BYTES < length) {
             return null;
@@ -149,7 +148,7 @@ final class FrameReader {
     }
 
     /** A frame that was lent out of {@code buffer} is no longer referred to. */
-    void takeBack(ReceiveBuffer buffer) {
+    public void reclaim(ReceiveBuffer buffer) {
         buffer.lent--;
         if (buffer.lent == 0 && buffer != current) {
             heldBytes -= buffer.charged;
@@ -205,7 +204,7 @@ final class FrameReader {
     void granted(int bytes, boolean overdrawn) {
         ReceiveBuffer c = current;
         if (c == null || c.unread() == 0 || c.unread() >= bytes) {
-            giveBack(bytes, overdrawn);
+            returnGrant(bytes, overdrawn);
             return;
         }
         ReceiveBuffer larger;
@@ -221,7 +220,7 @@ final class FrameReader {
     }
 
     /** Returns a grant that is not needed. */
-    void giveBack(int bytes, boolean overdrawn) {
+    void returnGrant(int bytes, boolean overdrawn) {
         budget.release(bytes);
         if (overdrawn) {
             budget.endOverdraft();
@@ -229,7 +228,7 @@ final class FrameReader {
     }
 
     /** Lets go of memory that a connection at rest does not need; to be called when nothing more is there to read. */
-    void trim() {
+    public void trim() {
         ReceiveBuffer c = current;
         if (c == null) {
             return;
@@ -241,7 +240,7 @@ final class FrameReader {
             }
         } else if (c.lent == 0
                 && !c.overdrawn
-                && c.charged >= size.least()
+                && c.charged >= size.min()
                 && unread <= Math.min(c.charged, receiveBytes) / 32) {
             int capacity = unread + SMALL_BYTES;
             budget.force(capacity);

@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Sends one encoded frame: stretches of its buffer and the records between them. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails closes the channel, which is heard of
+@SuppressWarnings("FutureReturnValueIgnored")
+public // what fails closes the channel, which is heard of
 final class FrameWriter {
     private FrameWriter() {}
 
@@ -22,7 +23,7 @@ final class FrameWriter {
      *
      * @throws IllegalArgumentException if it holds records that cannot be sent or is too long for a frame
      */
-    static void write(ChannelHandlerContext ctx, Response response, ByteBufAllocator allocator) {
+    public static void write(ChannelHandlerContext ctx, Response response, ByteBufAllocator allocator) {
         MessageWriter frame = encode(response, allocator);
         List<Insertion> insertions = frame.insertions();
         if (insertions.isEmpty()) {

@@ -23,7 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * over TCP holds here. (Netty's {@code LocalChannel} hands over the very buffers, and any number of them.) Each end is confined
  * to its event loop, as every channel.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the channel tells by its events how closing went
+@SuppressWarnings("FutureReturnValueIgnored")
+public // the channel tells by its events how closing went
 final class InProcessChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
     /** There is no port where there is no socket. */
@@ -48,7 +49,7 @@ final class InProcessChannel extends AbstractChannel {
     private volatile boolean closed;
 
     /** Both ends of a new connection, to be registered with these event loops and no others; this is the one on {@code loop}. */
-    InProcessChannel(EventLoop loop, EventLoop othersLoop) {
+    public InProcessChannel(EventLoop loop, EventLoop othersLoop) {
         super(null);
         this.loop = loop;
         this.incoming = new BytePipe();
@@ -65,7 +66,7 @@ final class InProcessChannel extends AbstractChannel {
     }
 
     /** The end on the other event loop. */
-    InProcessChannel other() {
+    public InProcessChannel other() {
         return other;
     }
 

@@ -29,7 +29,7 @@ public final class MemoryBudget {
 
     private final long limit;
     private final AtomicLong used = new AtomicLong();
-    private final ArrayDeque<Claim> line = new ArrayDeque<>();
+    private final ArrayDeque<Claim> waiters = new ArrayDeque<>();
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private boolean overdrawn;
     private volatile int waiting;
@@ -62,11 +62,11 @@ public final class MemoryBudget {
     }
 
     /** Reserves whatever the limit says: for bytes that are in memory already. */
-    void force(int bytes) {
+    public void force(int bytes) {
         used.addAndGet(bytes);
     }
 
-    void release(int bytes) {
+    public void release(int bytes) {
         used.addAndGet(-bytes);
         if (waiting > 0) {
             grant();
@@ -74,8 +74,8 @@ public final class MemoryBudget {
     }
 
     synchronized void await(Claim claim) {
-        line.add(claim);
-        waiting = line.size();
+        waiters.add(claim);
+        waiting = waiters.size();
         grant();
         if (waiting > 0) {
             watchers.forEach(Runnable::run);
@@ -83,18 +83,18 @@ public final class MemoryBudget {
     }
 
     /** Has {@code watcher} called whenever somebody has to wait: on any thread and under this budget's lock, so it must be quick. */
-    void watch(Runnable watcher) {
+    public void watch(Runnable watcher) {
         watchers.add(watcher);
     }
 
-    void unwatch(Runnable watcher) {
+    public void unwatch(Runnable watcher) {
         watchers.remove(watcher);
     }
 
     /** Leaves the line. Returns false if the claim was granted, or is about to hear that it was. */
     synchronized boolean cancel(Claim claim) {
-        boolean found = line.remove(claim);
-        waiting = line.size();
+        boolean found = waiters.remove(claim);
+        waiting = waiters.size();
         if (found) {
             grant();
         }
@@ -107,7 +107,7 @@ public final class MemoryBudget {
     }
 
     private synchronized void grant() {
-        for (Claim first = line.peek(); first != null; first = line.peek()) {
+        for (Claim first = waiters.peek(); first != null; first = waiters.peek()) {
             boolean fits = take(first.bytes);
             if (!fits) {
                 if (overdrawn) {
@@ -116,8 +116,8 @@ public final class MemoryBudget {
                 overdrawn = true;
                 used.addAndGet(first.bytes);
             }
-            line.poll();
-            waiting = line.size();
+            waiters.poll();
+            waiting = waiters.size();
             first.granted(!fits);
         }
     }

@@ -33,7 +33,7 @@ final class MemoryClaim {
                 try {
                     channel.eventLoop().execute(() -> arrived(this, overdrawn));
                 } catch (RejectedExecutionException loopIsGone) {
-                    reader.giveBack(bytes, overdrawn);
+                    reader.returnGrant(bytes, overdrawn);
                 }
             }
         };
@@ -43,7 +43,7 @@ final class MemoryClaim {
 
     private void arrived(MemoryBudget.Claim claim, boolean overdrawn) {
         if (pending != claim) {
-            reader.giveBack(claim.bytes, overdrawn);
+            reader.returnGrant(claim.bytes, overdrawn);
             return;
         }
         pending = null;

@@ -3,7 +3,7 @@ package io.rowlock.net;
 import io.netty.buffer.ByteBuf;
 
 /** Memory that a socket was read into, and how many frames within it are still in somebody's hands. */
-final class ReceiveBuffer {
+public final class ReceiveBuffer {
     final ByteBuf bytes;
     /** What of the budget this takes. */
     final int charged;

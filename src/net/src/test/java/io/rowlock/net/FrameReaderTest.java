@@ -105,7 +105,7 @@ class FrameReaderTest {
             Lent back = lent.remove(i % 2 == 0 ? lent.size() - 1 : 0);
             back.check();
             back.frame().release();
-            reader.takeBack(back.source());
+            reader.reclaim(back.source());
         }
     }
 
@@ -128,7 +128,7 @@ class FrameReaderTest {
                 assertThat(frame.memoryAddress()).isEqualTo(start + 4 + frames * 304L);
                 frames++;
                 frame.release();
-                reader.takeBack(requireNonNull(reader.current()));
+                reader.reclaim(requireNonNull(reader.current()));
             }
         }
         assertThat(frames).isEqualTo(2);
@@ -161,13 +161,13 @@ class FrameReaderTest {
     void aRequestHoldsAboutAsMuchAsItsConnectionBringsLately() throws Exception {
         MemoryBudget budget = new MemoryBudget(1 << 20);
         FrameReader reader = new FrameReader(pool, budget, ConnectionLimits.defaults());
-        assertThat(request(reader, 16_500)).isEqualTo(new Received(1, ReceiveSize.LEAST_BYTES));
+        assertThat(request(reader, 16_500)).isEqualTo(new Received(1, ReceiveBufferSizer.MIN_BYTES));
         assertThat(request(reader, 100_000).reads()).isEqualTo(2);
         assertThat(request(reader, 100_000).reads()).isEqualTo(1);
         for (int i = 0; i < 100; i++) {
             assertThat(request(reader, 100).reads()).isEqualTo(1);
         }
-        assertThat(request(reader, 100).heldBytes()).isEqualTo(ReceiveSize.LEAST_BYTES);
+        assertThat(request(reader, 100).heldBytes()).isEqualTo(ReceiveBufferSizer.MIN_BYTES);
         assertThat(budget.used()).isZero();
     }
 
@@ -184,7 +184,7 @@ class FrameReaderTest {
         }
         requireNonNull(reader.next()).release();
         ReceiveBuffer source = requireNonNull(reader.current());
-        reader.takeBack(source);
+        reader.reclaim(source);
         reader.trim();
         return new Received(reads, source.charged);
     }
@@ -199,7 +199,7 @@ class FrameReaderTest {
         assertThat(buffer.writableBytes()).isEqualTo(FrameReader.SMALL_BYTES);
         reader.received(buffer.writeBytes(TestSupport.frame(new byte[FrameReader.SMALL_BYTES - 4])));
         requireNonNull(reader.next()).release();
-        reader.takeBack(requireNonNull(reader.current()));
+        reader.reclaim(requireNonNull(reader.current()));
         reader.trim();
         assertThat(budget.used()).isEqualTo(100);
     }

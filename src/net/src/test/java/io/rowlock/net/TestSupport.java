@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /** What the tests of connections share. */
-final class TestSupport {
+public final class TestSupport {
     /** Time stands still: only bounds on log lines depend on it. */
     static final Clock CLOCK = new Clock() {
         @Override
@@ -36,12 +36,12 @@ final class TestSupport {
     private TestSupport() {}
 
     /** A pool without caches, so that its figure for pinned memory tells what was not released. */
-    static PooledByteBufAllocator pool() {
+    public static PooledByteBufAllocator pool() {
         return pool(() -> false);
     }
 
     /** One that has no memory while {@code spent} says so. */
-    static PooledByteBufAllocator pool(BooleanSupplier spent) {
+    public static PooledByteBufAllocator pool(BooleanSupplier spent) {
         return new PooledByteBufAllocator(true, 0, 1, 8192, 8, 0, 0, false) {
             @Override
             protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
@@ -53,16 +53,16 @@ final class TestSupport {
         };
     }
 
-    static ConnectionResources resources(ConnectionLimits limits, MemoryBudget budget, ByteBufAllocator pool) {
+    public static ConnectionResources resources(ConnectionLimits limits, MemoryBudget budget, ByteBufAllocator pool) {
         System.Logger logger = System.getLogger("io.rowlock.net.test");
         return new ConnectionResources(limits, budget, pool, new BoundedLog(logger, CLOCK, 100, Duration.ofSeconds(1)));
     }
 
-    static ByteBuf frame(byte[] payload) {
+    public static ByteBuf frame(byte[] payload) {
         return Unpooled.buffer().writeInt(payload.length).writeBytes(payload);
     }
 
-    static byte[] payload(int length, int seed) {
+    public static byte[] payload(int length, int seed) {
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
             bytes[i] = (byte) (seed + i * 31);
@@ -70,14 +70,14 @@ final class TestSupport {
         return bytes;
     }
 
-    static byte[] bytes(ByteBuf buffer) {
+    public static byte[] bytes(ByteBuf buffer) {
         byte[] bytes = new byte[buffer.readableBytes()];
         buffer.getBytes(buffer.readerIndex(), bytes);
         return bytes;
     }
 
     /** Records at the beginning of a file, as the log has them. */
-    record FileRecords(FileChannel channel, int sizeInBytes) implements TransferableRecords {
+    public record FileRecords(FileChannel channel, int sizeInBytes) implements TransferableRecords {
         @Override
         public long transferTo(long from, WritableByteChannel target) throws IOException {
             return channel.transferTo(from, sizeInBytes - from, target);
@@ -96,13 +96,13 @@ final class TestSupport {
     }
 
     /** An answer of these bytes and, after them, these records; counts how often it was released. */
-    static final class Answer implements Response {
-        final AtomicInteger releases = new AtomicInteger();
-        final AtomicInteger encodings = new AtomicInteger();
+    public static final class Answer implements Response {
+        public final AtomicInteger releases = new AtomicInteger();
+        public final AtomicInteger encodings = new AtomicInteger();
         private final byte[] bytes;
         private final List<Records> records;
 
-        Answer(byte[] bytes, Records... records) {
+        public Answer(byte[] bytes, Records... records) {
             this.bytes = bytes;
             this.records = List.of(records);
         }

@@ -16,7 +16,7 @@ public interface Scheduler {
      * time. It then runs once in each period, together with all others whose periods divide or are multiples of it, so that a process at
      * rest is woken once for all of them.
      */
-    default Timer onNextBeat(Duration period, Runnable task) {
+    default Timer scheduleAligned(Duration period, Runnable task) {
         return schedule(period, task);
     }
 

@@ -35,8 +35,8 @@ public final class StopGate {
             }
 
             @Override
-            public Timer onNextBeat(Duration period, Runnable task) {
-                return scheduler.onNextBeat(period, () -> run(task));
+            public Timer scheduleAligned(Duration period, Runnable task) {
+                return scheduler.scheduleAligned(period, () -> run(task));
             }
         };
     }

@@ -32,12 +32,12 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     }
 
     @Override
-    public Timer onNextBeat(Duration period, Runnable task) {
-        return schedule(untilNextBeat(period, System.nanoTime()), task);
+    public Timer scheduleAligned(Duration period, Runnable task) {
+        return schedule(alignedDelay(period, System.nanoTime()), task);
     }
 
     /** Above zero, and {@code period} at most. */
-    static Duration untilNextBeat(Duration period, long nowNanos) {
+    static Duration alignedDelay(Duration period, long nowNanos) {
         return period.minusNanos(Math.floorMod(nowNanos, period.toNanos()));
     }
 

@@ -24,7 +24,7 @@ class StopGateTest {
             return () -> false;
         });
         scheduler.schedule(Duration.ZERO, () -> ran.add("timer"));
-        scheduler.onNextBeat(Duration.ofSeconds(1), () -> ran.add("beat"));
+        scheduler.scheduleAligned(Duration.ofSeconds(1), () -> ran.add("beat"));
         timers.forEach(Runnable::run);
         gate.close();
         timers.forEach(Runnable::run);

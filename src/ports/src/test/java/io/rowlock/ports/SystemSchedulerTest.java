@@ -33,12 +33,12 @@ class SystemSchedulerTest {
     @Test
     void periodsThatDivideEachOtherEndTogetherWheneverTheyAreAskedFor() {
         Duration half = Duration.ofNanos(500);
-        assertThat(SystemScheduler.untilNextBeat(half, 1_620)).hasNanos(380);
-        assertThat(SystemScheduler.untilNextBeat(half.multipliedBy(2), 1_300)).hasNanos(700);
-        assertThat(SystemScheduler.untilNextBeat(half, 2_000))
+        assertThat(SystemScheduler.alignedDelay(half, 1_620)).hasNanos(380);
+        assertThat(SystemScheduler.alignedDelay(half.multipliedBy(2), 1_300)).hasNanos(700);
+        assertThat(SystemScheduler.alignedDelay(half, 2_000))
                 .as("not the beat that it is asked for in")
                 .isEqualTo(half);
-        assertThat(SystemScheduler.untilNextBeat(half, -120)).hasNanos(120);
+        assertThat(SystemScheduler.alignedDelay(half, -120)).hasNanos(120);
     }
 
     @Test

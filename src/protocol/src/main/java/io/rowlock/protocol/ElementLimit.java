@@ -35,7 +35,7 @@ public final class ElementLimit {
     }
 
     /** {@code count} more are about to be read. */
-    static void take(int count) {
+    static void consume(int count) {
         ElementLimit limit = CURRENT.get();
         if (limit != null) {
             limit.left -= count;

@@ -189,7 +189,7 @@ public final class MessageReader {
             throw new MalformedMessageException(field + ": " + count + " elements cannot stand in the "
                     + in.readableBytes() + " bytes that remain");
         }
-        ElementLimit.take(count);
+        ElementLimit.consume(count);
         return count;
     }
 
@@ -216,7 +216,7 @@ public final class MessageReader {
     /** Appends an unknown tagged field of {@code size} bytes to {@code fields} and returns the list. */
     public static List<RawTaggedField> readUnknownTag(
             ByteBuf in, @Nullable List<RawTaggedField> fields, int tag, int size) {
-        ElementLimit.take(1);
+        ElementLimit.consume(1);
         List<RawTaggedField> result = fields == null ? new ArrayList<>(2) : fields;
         result.add(new RawTaggedField(tag, bytesOf(in, size)));
         return result;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiTable {
     /** What only brokers send to each other: never to be offered to clients. */
-    private static final Set<ApiKey> BETWEEN_BROKERS = Set.of(
+    private static final Set<ApiKey> INTER_BROKER_APIS = Set.of(
             ApiKey.WRITE_TXN_MARKERS,
             ApiKey.INITIALIZE_SHARE_GROUP_STATE,
             ApiKey.READ_SHARE_GROUP_STATE,
@@ -98,7 +98,7 @@ public final class ApiTable {
         }
 
         private static boolean isForClients(ApiKey key) {
-            return key.listeners().contains(ApiKey.Listener.BROKER) && !BETWEEN_BROKERS.contains(key);
+            return key.listeners().contains(ApiKey.Listener.BROKER) && !INTER_BROKER_APIS.contains(key);
         }
     }
 }

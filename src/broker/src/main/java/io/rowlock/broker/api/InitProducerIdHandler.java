@@ -11,9 +11,9 @@ import java.util.function.Consumer;
  */
 public final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest, InitProducerIdResponse> {
 
-    private final ProducerIds producerIds;
+    private final ProducerIdAllocator producerIds;
 
-    public InitProducerIdHandler(ProducerIds producerIds) {
+    public InitProducerIdHandler(ProducerIdAllocator producerIds) {
         this.producerIds = producerIds;
     }
 
@@ -21,8 +21,8 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
     public void handle(RequestContext context, InitProducerIdRequest request, Consumer<InitProducerIdResponse> reply) {
         String transactionalId = request.transactionalId();
         if (transactionalId != null) {
-            reply.accept(
-                    refused(transactionalId.isEmpty() ? ErrorCode.INVALID_REQUEST : ErrorCode.UNSUPPORTED_VERSION));
+            reply.accept(errorResponse(
+                    transactionalId.isEmpty() ? ErrorCode.INVALID_REQUEST : ErrorCode.UNSUPPORTED_VERSION));
             return;
         }
         producerIds
@@ -31,10 +31,10 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                         failure == null
                                 ? new InitProducerIdResponse().setProducerId(id).setProducerEpoch((short) 0)
                                 // The one retriable error that makes no client look for a transaction coordinator.
-                                : refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
+                                : errorResponse(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
     }
 
-    private static InitProducerIdResponse refused(ErrorCode error) {
+    private static InitProducerIdResponse errorResponse(ErrorCode error) {
         return new InitProducerIdResponse()
                 .setErrorCode(error.code())
                 .setProducerId(-1)

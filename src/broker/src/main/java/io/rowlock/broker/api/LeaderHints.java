@@ -1,10 +1,10 @@
 package io.rowlock.broker.api;
 
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
@@ -39,7 +39,8 @@ public final class LeaderHints {
     }
 
     /** The same handler, with hints in its answers. */
-    public ApiHandler<ProduceRequest, ProduceResponse> inProduce(ApiHandler<ProduceRequest, ProduceResponse> handler) {
+    public ApiHandler<ProduceRequest, ProduceResponse> wrapProduce(
+            ApiHandler<ProduceRequest, ProduceResponse> handler) {
         return new ApiHandler<>() {
             @Override
             public void handle(RequestContext context, ProduceRequest request, Consumer<ProduceResponse> reply) {
@@ -59,7 +60,7 @@ public final class LeaderHints {
     }
 
     /** The same handler, with hints in its answers. */
-    public ApiHandler<FetchRequest, FetchResponse> inFetch(ApiHandler<FetchRequest, FetchResponse> handler) {
+    public ApiHandler<FetchRequest, FetchResponse> wrapFetch(ApiHandler<FetchRequest, FetchResponse> handler) {
         return (context, request, reply) -> handler.handle(
                 context,
                 request,

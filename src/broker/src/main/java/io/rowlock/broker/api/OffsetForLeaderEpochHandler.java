@@ -1,10 +1,10 @@
 package io.rowlock.broker.api;
 
-import io.rowlock.broker.partition.Located;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 public final class OffsetForLeaderEpochHandler
         implements ApiHandler<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse> {
 
-    private final Partitions partitions;
+    private final ReplicaManager partitions;
 
-    public OffsetForLeaderEpochHandler(Partitions partitions) {
+    public OffsetForLeaderEpochHandler(ReplicaManager partitions) {
         this.partitions = partitions;
     }
 
@@ -38,7 +38,7 @@ public final class OffsetForLeaderEpochHandler
 
     private EpochEndOffset answer(String topic, OffsetForLeaderPartition asked) {
         EpochEndOffset answer = new EpochEndOffset().setPartition(asked.partition());
-        Located located = partitions.find(topic, asked.partition());
+        PartitionLookup located = partitions.find(topic, asked.partition());
         Partition partition = located.partition();
         if (partition == null) {
             return answer.setErrorCode(located.error().code());

@@ -25,12 +25,12 @@ public interface RequestContext extends Executor {
 
     /**
      * There is nothing to do for the request until something happens elsewhere, as its client wants it: this time counts apart from
-     * the work on it, until {@link #goesOn}. Event loop only.
+     * the work on it, until {@link #markResumed}. Event loop only.
      */
-    default void waits() {}
+    default void markDelayed() {}
 
-    /** There is something to do for the request again, if it {@linkplain #waits waited}. Event loop only. */
-    default void goesOn() {}
+    /** There is something to do for the request again, if it {@linkplain #markDelayed waited}. Event loop only. */
+    default void markResumed() {}
 
     /** Name of the listener on which the request came: answers name the endpoints of this listener. */
     String listener();
@@ -49,5 +49,5 @@ public interface RequestContext extends Executor {
     void onClose(Runnable action);
 
     /** Ends the connection instead of an answer, and says why in the log. Any thread. */
-    void hangUp(String why);
+    void closeConnection(String why);
 }

@@ -36,13 +36,13 @@ public record BrokerOverrides(Map<String, String> allNodes, Map<Integer, Map<Str
      *
      * @param unusable hears of the others
      */
-    public BrokerOverrides understood(Consumer<InvalidSettingException> unusable) {
+    public BrokerOverrides supported(Consumer<InvalidSettingException> unusable) {
         Map<Integer, Map<String, String>> nodes = new HashMap<>();
-        byNode.forEach((node, values) -> nodes.put(node, understood(values, unusable)));
-        return new BrokerOverrides(understood(allNodes, unusable), nodes);
+        byNode.forEach((node, values) -> nodes.put(node, supported(values, unusable)));
+        return new BrokerOverrides(supported(allNodes, unusable), nodes);
     }
 
-    private static Map<String, String> understood(
+    private static Map<String, String> supported(
             Map<String, String> values, Consumer<InvalidSettingException> unusable) {
         Map<String, String> understood = new TreeMap<>();
         new TreeMap<>(values).forEach((name, value) -> {

@@ -87,7 +87,7 @@ public final class BrokerSettings {
     /** Values from one place, in canonical form. */
     private record Layer(SettingSource source, Map<String, String> values) {}
 
-    private final Map<String, String> atStart;
+    private final Map<String, String> staticValues;
     private final Map<String, String> allNodes;
     /** The first that has a value decides. */
     private final List<Layer> layers;
@@ -115,7 +115,7 @@ public final class BrokerSettings {
     private final TopicSettings topicDefaults;
 
     private BrokerSettings(Map<String, String> atStart, Map<String, String> allNodes, Map<String, String> thisNode) {
-        this.atStart = atStart;
+        this.staticValues = atStart;
         this.allNodes = allNodes;
         this.layers = List.of(
                 new Layer(SettingSource.DYNAMIC_BROKER_CONFIG, thisNode),
@@ -185,7 +185,7 @@ public final class BrokerSettings {
         Map<String, String> explicit = new TreeMap<>();
         new TreeMap<>(values).forEach((name, value) -> explicit.put(name, BrokerConfigs.accept(name, value)));
         BrokerSettings settings = new BrokerSettings(explicit, Map.of(), Map.of());
-        settings.checkTogether();
+        settings.checkConsistency();
         return settings;
     }
 
@@ -193,12 +193,12 @@ public final class BrokerSettings {
      * What was set at the start, with other values set at run time. What is set for this node decides, else what is set for
      * all, else the start.
      *
-     * @param overrides in canonical form ({@link BrokerOverrides#understood})
+     * @param overrides in canonical form ({@link BrokerOverrides#supported})
      * @throws InvalidSettingException if values do not go together
      */
     public BrokerSettings with(BrokerOverrides overrides, int thisNode) {
-        BrokerSettings settings = new BrokerSettings(atStart, overrides.allNodes(), overrides.ofNode(thisNode));
-        settings.checkTogether();
+        BrokerSettings settings = new BrokerSettings(staticValues, overrides.allNodes(), overrides.ofNode(thisNode));
+        settings.checkConsistency();
         return settings;
     }
 
@@ -208,16 +208,17 @@ public final class BrokerSettings {
      *
      * @param unusable hears of that
      */
-    public BrokerSettings inForce(BrokerOverrides overrides, int thisNode, Consumer<InvalidSettingException> unusable) {
+    public BrokerSettings withUsable(
+            BrokerOverrides overrides, int thisNode, Consumer<InvalidSettingException> unusable) {
         try {
-            return with(overrides.understood(unusable), thisNode);
+            return with(overrides.supported(unusable), thisNode);
         } catch (InvalidSettingException e) {
             unusable.accept(e);
             return with(BrokerOverrides.NONE, thisNode);
         }
     }
 
-    private void checkTogether() {
+    private void checkConsistency() {
         checkWait(ReplicationConfigs.SOCKET_TIMEOUT_MS, replication.socketTimeout());
         checkWait(ReplicationConfigs.LAG_TIME_MAX_MS, replication.lagTimeMax());
         if (cleaner.keyBytesMax() / cleaner.threads() < KEY_BYTES_PER_THREAD_MIN) {
@@ -365,7 +366,8 @@ public final class BrokerSettings {
         for (Setting setting : BrokerConfigs.all()) {
             String value = valueOrNull(setting);
             if (!setting.effective() && value != null && !value.equals(setting.defaultValue())) {
-                warnings.add("Broker setting " + setting.name() + "=" + value + " has no effect: " + setting.missing());
+                warnings.add(
+                        "Broker setting " + setting.name() + "=" + value + " has no effect: " + setting.limitation());
             }
         }
         return warnings;

@@ -25,8 +25,8 @@ enum CompressionChoice {
     Compression compression(Function<Setting, String> values) {
         return switch (this) {
             case PRODUCER -> null;
-            case UNCOMPRESSED -> Compression.byDefault(CompressionType.NONE);
-            case SNAPPY -> Compression.byDefault(CompressionType.SNAPPY);
+            case UNCOMPRESSED -> Compression.withDefaultLevel(CompressionType.NONE);
+            case SNAPPY -> Compression.withDefaultLevel(CompressionType.SNAPPY);
             case GZIP -> withLevel(CompressionType.GZIP, values.apply(TopicConfigs.COMPRESSION_GZIP_LEVEL));
             case LZ4 -> withLevel(CompressionType.LZ4, values.apply(TopicConfigs.COMPRESSION_LZ4_LEVEL));
             case ZSTD -> withLevel(CompressionType.ZSTD, values.apply(TopicConfigs.COMPRESSION_ZSTD_LEVEL));

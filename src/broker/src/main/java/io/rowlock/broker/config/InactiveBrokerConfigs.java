@@ -89,8 +89,8 @@ final class InactiveBrokerConfigs {
                 };
         return Setting.named(name, kafka.type(), defaultValue)
                 .importance(Importance.LOW)
-                .notEffective(Objects.requireNonNull(KafkaNames.brokerConfigRefusal(name), name), accepted)
-                .saying("A setting of Apache Kafka.");
+                .notEffective(Objects.requireNonNull(UnsupportedConfigs.brokerReason(name), name), accepted)
+                .documented("A setting of Apache Kafka.");
     }
 
     private static List<Definition> read() {

@@ -24,13 +24,13 @@ public final class InactiveTopicConfigs {
     static final List<Setting> ALL = List.of(
             Setting.named("remote.storage.enable", BOOLEAN, "false")
                     .notEffective(NO_TIERS, "false")
-                    .saying("Whether old segments move to remote storage."),
+                    .documented("Whether old segments move to remote storage."),
             Setting.named("remote.log.copy.disable", BOOLEAN, "false")
                     .notEffective(NO_TIERS)
-                    .saying("Whether copying to remote storage is paused."),
+                    .documented("Whether copying to remote storage is paused."),
             Setting.named("remote.log.delete.on.disable", BOOLEAN, "false")
                     .notEffective(NO_TIERS)
-                    .saying("Whether turning remote storage off deletes the remote segments."),
+                    .documented("Whether turning remote storage off deletes the remote segments."),
             tiered("local.retention.ms", -2, -2, "How long segments stay on disk when remote storage is on."),
             tiered("local.retention.bytes", -2, -2, "How many bytes stay on disk when remote storage is on."),
             tiered("remote.copy.lag.ms", 0, -1, "How old a segment must be before it is copied to remote storage."),
@@ -42,10 +42,10 @@ public final class InactiveTopicConfigs {
             Setting.named("max.decompressed.message.bytes", INT, "2147483639")
                     .notEffective("the limit is fixed at 256 MiB", "2147483639")
                     .brokerName("max.decompressed.message.bytes")
-                    .saying("The largest decompressed size of a record batch."),
+                    .documented("The largest decompressed size of a record batch."),
             Setting.named("errors.deadletterqueue.group.enable", BOOLEAN, "false")
                     .notEffective("there are no share groups", "false")
-                    .saying("Whether share groups may use the topic as a dead-letter queue."));
+                    .documented("Whether share groups may use the topic as a dead-letter queue."));
 
     /** The settings that this process has warned of. One request can set them on thousands of topics. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
@@ -55,10 +55,10 @@ public final class InactiveTopicConfigs {
     /** Kafka ignores these too while {@code remote.storage.enable} is false, so any valid value is accepted. */
     private static Setting tiered(String name, long defaultValue, long min, String documentation) {
         return Setting.named(name, LONG, Long.toString(defaultValue))
-                .taking(atLeast(min))
+                .validatedBy(atLeast(min))
                 .notEffective(NO_TIERS)
                 .brokerName("log." + name)
-                .saying(documentation);
+                .documented(documentation);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class InactiveTopicConfigs {
                         "Topic setting {0}={1} has no effect and is not stored: {2}",
                         setting.name(),
                         value,
-                        setting.missing());
+                        setting.limitation());
             }
         }
         return stored;

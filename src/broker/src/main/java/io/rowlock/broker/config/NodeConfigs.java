@@ -12,30 +12,31 @@ import java.util.List;
  */
 public final class NodeConfigs {
 
-    public static final Setting NODE_ID = Setting.named("node.id", INT, null).saying("The node's id: rowlock.node-id.");
+    public static final Setting NODE_ID =
+            Setting.named("node.id", INT, null).documented("The node's id: rowlock.node-id.");
 
     public static final Setting BROKER_ID =
-            Setting.named("broker.id", INT, null).saying("The same as node.id.");
+            Setting.named("broker.id", INT, null).documented("The same as node.id.");
 
     public static final Setting BROKER_RACK =
-            Setting.named("broker.rack", STRING, null).saying("The node's rack: rowlock.rack.");
+            Setting.named("broker.rack", STRING, null).documented("The node's rack: rowlock.rack.");
 
     public static final Setting LISTENERS =
-            Setting.named("listeners", LIST, null).saying("The addresses that the node binds: rowlock.listeners.");
+            Setting.named("listeners", LIST, null).documented("The addresses that the node binds: rowlock.listeners.");
 
     public static final Setting ADVERTISED_LISTENERS = Setting.named("advertised.listeners", LIST, null)
-            .saying("The addresses that clients and other nodes connect to.");
+            .documented("The addresses that clients and other nodes connect to.");
 
     public static final Setting LISTENER_SECURITY_PROTOCOL_MAP =
-            Setting.named("listener.security.protocol.map", STRING, null).saying("The protocol of each listener.");
+            Setting.named("listener.security.protocol.map", STRING, null).documented("The protocol of each listener.");
 
     public static final Setting INTER_BROKER_LISTENER_NAME = Setting.named("inter.broker.listener.name", STRING, null)
-            .saying("The listener that other nodes connect to.");
+            .documented("The listener that other nodes connect to.");
 
-    public static final Setting LOG_DIRS =
-            Setting.named("log.dirs", LIST, null).saying("The directory of the partition logs, in rowlock.data-dir.");
+    public static final Setting LOG_DIRS = Setting.named("log.dirs", LIST, null)
+            .documented("The directory of the partition logs, in rowlock.data-dir.");
 
-    public static final Setting LOG_DIR = Setting.named("log.dir", LIST, null).saying("The same as log.dirs.");
+    public static final Setting LOG_DIR = Setting.named("log.dir", LIST, null).documented("The same as log.dirs.");
 
     private static final List<Setting> ALL = List.of(
             NODE_ID,

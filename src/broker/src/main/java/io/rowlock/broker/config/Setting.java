@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code log.retention.ms} from {@code log.retention.hours}
  * @param sensitive whether its value is never shown
  * @param effective whether it does anything in this version
- * @param workingValues the only values, in canonical form, that do what they say in this version; empty where all do
- * @param missing why it has no effect or {@code workingValues} is not empty; empty otherwise
+ * @param supportedValues the only values, in canonical form, that do what they say in this version; empty where all do
+ * @param limitation why it has no effect or {@code workingValues} is not empty; empty otherwise
  * @param brokerNames for a topic setting, what it falls back to, in order
  * @param documentation one or two sentences
  */
@@ -25,8 +25,8 @@ public record Setting(
         Importance importance,
         boolean sensitive,
         boolean effective,
-        Set<String> workingValues,
-        String missing,
+        Set<String> supportedValues,
+        String limitation,
         List<BrokerName> brokerNames,
         String documentation) {
 
@@ -44,15 +44,15 @@ public record Setting(
      */
     public String accept(String raw) {
         String value = type.canonical(raw);
-        String instead = value == null ? type.expected() : rule.instead(value);
+        String instead = value == null ? type.expected() : rule.violation(value);
         if (value == null || instead != null) {
             throw new InvalidSettingException(
                     name, "Invalid value " + raw + " for configuration " + name + ": write " + instead);
         }
-        if (!workingValues.isEmpty() && !workingValues.contains(value)) {
+        if (!supportedValues.isEmpty() && !supportedValues.contains(value)) {
             throw new InvalidSettingException(
                     name,
-                    name + (sensitive ? "" : "=" + raw) + " is not supported by this version: " + missing + "; "
+                    name + (sensitive ? "" : "=" + raw) + " is not supported by this version: " + limitation + "; "
                             + remedy());
         }
         return value;
@@ -60,15 +60,15 @@ public record Setting(
 
     /** The documentation, with what this version does not do. */
     public String fullDocumentation() {
-        if (missing.isEmpty()) {
+        if (limitation.isEmpty()) {
             return documentation;
         }
-        return documentation + (effective ? " Limited in this version: " : " Has no effect in this version: ") + missing
-                + ".";
+        return documentation + (effective ? " Limited in this version: " : " Has no effect in this version: ")
+                + limitation + ".";
     }
 
     private String remedy() {
-        List<String> words = workingValues.stream()
+        List<String> words = supportedValues.stream()
                 .filter(value -> !value.isEmpty())
                 .sorted()
                 .toList();
@@ -84,7 +84,7 @@ public record Setting(
      *
      * @param brokerName one of {@link #brokerNames()}
      */
-    Setting brokerTwin(BrokerName brokerName, SettingType brokerType, @Nullable String brokerDefault) {
+    Setting brokerSynonym(BrokerName brokerName, SettingType brokerType, @Nullable String brokerDefault) {
         return new Setting(
                 brokerName.name(),
                 brokerType,
@@ -93,10 +93,10 @@ public record Setting(
                 importance,
                 sensitive,
                 effective,
-                workingValues.stream()
+                supportedValues.stream()
                         .map(value -> inUnits(value, brokerName.unit()))
                         .collect(Collectors.toSet()),
-                missing,
+                limitation,
                 List.of(),
                 "The default of the topic setting " + name + ". " + documentation);
     }
@@ -114,8 +114,8 @@ public record Setting(
         private ValueRule rule = ValueRule.ANY;
         private Importance importance = Importance.MEDIUM;
         private boolean effective = true;
-        private Set<String> workingValues = Set.of();
-        private String missing = "";
+        private Set<String> supportedValues = Set.of();
+        private String limitation = "";
         private List<BrokerName> brokerNames = List.of();
 
         private Builder(String name, SettingType type, @Nullable String defaultValue) {
@@ -124,7 +124,7 @@ public record Setting(
             this.defaultValue = defaultValue;
         }
 
-        Builder taking(ValueRule valueRule) {
+        Builder validatedBy(ValueRule valueRule) {
             this.rule = valueRule;
             return this;
         }
@@ -137,13 +137,13 @@ public record Setting(
         /** Does nothing yet, because of {@code reason}; accepts only the {@code harmless} values, or any if none are given. */
         Builder notEffective(String reason, String... harmless) {
             this.effective = false;
-            return working(reason, harmless);
+            return supportedOnly(reason, harmless);
         }
 
         /** Works, but because of {@code reason} only for these values. */
-        Builder working(String reason, String... values) {
-            this.workingValues = Set.copyOf(List.of(values));
-            this.missing = reason;
+        Builder supportedOnly(String reason, String... values) {
+            this.supportedValues = Set.copyOf(List.of(values));
+            this.limitation = reason;
             return this;
         }
 
@@ -157,7 +157,7 @@ public record Setting(
             return this;
         }
 
-        Setting saying(String documentation) {
+        Setting documented(String documentation) {
             return new Setting(
                     name,
                     type,
@@ -166,8 +166,8 @@ public record Setting(
                     importance,
                     type == SettingType.PASSWORD,
                     effective,
-                    workingValues,
-                    missing,
+                    supportedValues,
+                    limitation,
                     brokerNames,
                     documentation);
         }

@@ -89,7 +89,7 @@ public final class TopicSettings {
      * @param own what the topic sets itself, in canonical form
      * @throws InvalidSettingException if they do not
      */
-    public static void checkTogether(Map<String, String> own, BrokerSettings broker) {
+    public static void checkConsistency(Map<String, String> own, BrokerSettings broker) {
         TopicSettings settings = resolve(own, broker);
         if (settings.minCompactionLagMs() > settings.maxCompactionLagMs()) {
             String name = TopicConfigs.MIN_COMPACTION_LAG_MS.name();

@@ -19,7 +19,7 @@ interface ValueRule {
      * "write".
      */
     @Nullable
-    String instead(String value);
+    String violation(String value);
 
     static ValueRule atLeast(long min) {
         return value -> Long.parseLong(value) >= min ? null : "a number of at least " + min;
@@ -36,7 +36,7 @@ interface ValueRule {
     static ValueRule specialOrBetween(long special, long min, long max) {
         ValueRule range = between(min, max);
         return value -> {
-            String instead = range.instead(value);
+            String instead = range.violation(value);
             return instead == null || Long.parseLong(value) == special ? null : special + ", or " + instead;
         };
     }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import java.time.Duration;
 
 /**
@@ -13,13 +14,16 @@ import java.time.Duration;
  * @param retentionCheckInterval {@code offsets.retention.check.interval.ms}: between two looks for expired offsets
  */
 public record CoordinatorSettings(
-        GroupSettings groups, Duration commitTimeout, Duration offsetsRetention, Duration retentionCheckInterval) {
+        ClassicGroupSettings groups,
+        Duration commitTimeout,
+        Duration offsetsRetention,
+        Duration retentionCheckInterval) {
 
     /** As the node's broker settings have it. */
     public static CoordinatorSettings of(BrokerSettings settings) {
         BrokerSettings.GroupValues values = settings.groups();
         return new CoordinatorSettings(
-                new GroupSettings(
+                new ClassicGroupSettings(
                         Duration.ofMillis(Math.max(0, values.initialRebalanceDelayMs())),
                         Duration.ofMillis(values.sessionTimeoutMinMs()),
                         Duration.ofMillis(values.sessionTimeoutMaxMs()),

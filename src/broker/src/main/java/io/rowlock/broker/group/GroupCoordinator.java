@@ -1,5 +1,21 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.group.classic.ClassicGroup;
+import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.offsets.OffsetCommitResult;
+import io.rowlock.broker.group.offsets.OffsetDeleteResult;
+import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.offsets.TopicOffsetKeys;
+import io.rowlock.broker.group.queue.OperationQueue;
+import io.rowlock.broker.group.slot.CoordinatorCluster;
+import io.rowlock.broker.group.slot.SlotManager;
+import io.rowlock.broker.group.slot.SlotState;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.Clock;
@@ -40,7 +56,7 @@ public final class GroupCoordinator {
     private static final long READ_MILLIS_MAX = 1_000;
 
     private final List<GroupShard> shards;
-    private final SlotKeeper keeper;
+    private final SlotManager slotManager;
     private final int nodeId;
     private volatile @Nullable CoordinatorCluster cluster;
     private volatile boolean stopping;
@@ -77,7 +93,7 @@ public final class GroupCoordinator {
                     store, owners.get(i), ports, settings, slots(i, owners.size()), limits, new Events()));
         }
         shards = List.copyOf(parts);
-        keeper = new SlotKeeper(store, owners.get(0), ports.clock(), ports.scheduler(), shards, nodeId);
+        slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), shards, nodeId);
     }
 
     private static Set<Integer> slots(int shard, int shards) {
@@ -100,7 +116,7 @@ public final class GroupCoordinator {
     public CompletionStage<Void> start(CoordinatorCluster nodes) {
         cluster = nodes;
         shards.forEach(shard -> shard.owner().execute(shard::start));
-        return keeper.start(nodes).thenCompose(settled -> allOf((shard, done) -> shard.whenLoaded(done)));
+        return slotManager.start(nodes).thenCompose(settled -> allOf((shard, done) -> shard.whenLoaded(done)));
     }
 
     private CompletableFuture<Void> allOf(BiConsumer<GroupShard, Runnable> task) {
@@ -115,8 +131,8 @@ public final class GroupCoordinator {
     }
 
     /** To be told when nodes of the cluster came or went, so that slots move without delay. */
-    public void nodesChanged() {
-        keeper.nodesChanged();
+    public void onNodesChanged() {
+        slotManager.onNodesChanged();
     }
 
     /**
@@ -126,36 +142,36 @@ public final class GroupCoordinator {
      */
     public CompletionStage<Void> stop() {
         CoordinatorCluster nodes = cluster;
-        boolean others = nodes != null && nodes.active().stream().anyMatch(node -> node != nodeId);
+        boolean others = nodes != null && nodes.activeNodes().stream().anyMatch(node -> node != nodeId);
         stopping = true;
         ErrorCode refusal = others ? ErrorCode.NOT_COORDINATOR : ErrorCode.COORDINATOR_NOT_AVAILABLE;
         CompletableFuture<Void> stopped =
                 allOf((shard, done) -> shard.owner().execute(() -> shard.stop(refusal, done)));
-        return others ? stopped.thenCompose(all -> keeper.release()) : stopped.thenRun(keeper::close);
+        return others ? stopped.thenCompose(all -> slotManager.release()) : stopped.thenRun(slotManager::close);
     }
 
     /** After {@link #stop}: needs its owners no longer. */
     public void close() {
-        keeper.close();
+        slotManager.close();
     }
 
     /**
      * The node to which clients should go with that group: this one also where it is not known yet whose the group is; {@link
-     * SlotHolder#NOBODY} where nobody serves it.
+     * SlotHolder#NO_NODE} where nobody serves it.
      */
-    public int coordinator(String groupId) {
+    public int coordinatorNodeId(String groupId) {
         int slot = GroupSlots.of(groupId);
         CoordinatorCluster nodes = cluster;
         if (!stopping && shard(slot).state(slot) != SlotState.NOT_HELD) {
             return nodeId;
         }
-        List<SlotHolder> holders = keeper.holders();
+        List<SlotHolder> holders = slotManager.holders();
         if (holders.isEmpty() || nodes == null) {
-            return SlotHolder.NOBODY;
+            return SlotHolder.NO_NODE;
         }
         SlotHolder holder = holders.get(slot);
         boolean gone = holder.nodeId() == nodeId || nodes.hasLeft(holder.nodeId(), holder.brokerEpoch());
-        return gone ? SlotHolder.NOBODY : holder.nodeId();
+        return gone ? SlotHolder.NO_NODE : holder.nodeId();
     }
 
     /**
@@ -175,22 +191,22 @@ public final class GroupCoordinator {
      * As {@link #onGroup}, for an event that brings nothing forward that is due, and whose answers promise nothing that is not
      * kept, such as a heartbeat: unless it changes the group, they go out at once, whatever is still to be kept.
      */
-    public void onGroupNow(String groupId, Executor host, GroupEvent event, Consumer<ErrorCode> refused) {
+    public void onGroupImmediately(String groupId, Executor host, GroupEvent event, Consumer<ErrorCode> refused) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.onGroupNow(groupId, slot, event, refused), host);
+        shard.owner().execute(() -> shard.onGroupImmediately(groupId, slot, event, refused), host);
     }
 
     /** A group as it is kept; otherwise GROUP_ID_NOT_FOUND or an error of every request. */
-    public void describe(String groupId, Executor host, Consumer<DescribedGroup> answer) {
+    public void describe(String groupId, Executor host, Consumer<DescribeGroupResult> answer) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.describe(groupId, slot, answer), host);
     }
 
     /** All groups that are kept and whose coordinator this node is. */
-    public void list(Executor host, Consumer<ListedGroups> answer) {
-        AtomicReferenceArray<ListedGroups> parts = new AtomicReferenceArray<>(shards.size());
+    public void list(Executor host, Consumer<GroupListResult> answer) {
+        AtomicReferenceArray<GroupListResult> parts = new AtomicReferenceArray<>(shards.size());
         AtomicInteger left = new AtomicInteger(shards.size());
         for (int i = 0; i < shards.size(); i++) {
             int part = i;
@@ -200,7 +216,7 @@ public final class GroupCoordinator {
                             () -> {
                                 parts.set(part, shard.list());
                                 if (left.decrementAndGet() == 0) {
-                                    answer.accept(joined(parts));
+                                    answer.accept(merge(parts));
                                 }
                             },
                             host);
@@ -212,29 +228,29 @@ public final class GroupCoordinator {
         sink.value(
                 BrokerMetrics.REBALANCES,
                 shards.stream().mapToLong(GroupShard::rebalances).sum());
-        CompletableFuture<ListedGroups> listed = new CompletableFuture<>();
+        CompletableFuture<GroupListResult> listed = new CompletableFuture<>();
         list(Runnable::run, listed::complete);
-        Map<GroupPhase, Integer> phases = new EnumMap<>(GroupPhase.class);
-        listed.completeOnTimeout(new ListedGroups(ErrorCode.NONE, List.of()), READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        Map<ClassicGroupState, Integer> phases = new EnumMap<>(ClassicGroupState.class);
+        listed.completeOnTimeout(new GroupListResult(ErrorCode.NONE, List.of()), READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .join()
                 .groups()
                 .forEach(group -> phases.merge(group.phase(), 1, Integer::sum));
-        for (GroupPhase phase : GroupPhase.values()) {
+        for (ClassicGroupState phase : ClassicGroupState.values()) {
             sink.value(BrokerMetrics.GROUPS, phases.getOrDefault(phase, 0), phase.displayName());
         }
     }
 
-    private static ListedGroups joined(AtomicReferenceArray<ListedGroups> parts) {
+    private static GroupListResult merge(AtomicReferenceArray<GroupListResult> parts) {
         ErrorCode error = ErrorCode.NONE;
-        List<GroupListing> groups = new ArrayList<>();
+        List<GroupOverview> groups = new ArrayList<>();
         for (int i = 0; i < parts.length(); i++) {
-            ListedGroups part = parts.get(i);
+            GroupListResult part = parts.get(i);
             if (part != null) {
                 groups.addAll(part.groups());
                 error = part.error() == ErrorCode.NONE ? error : part.error();
             }
         }
-        return new ListedGroups(error, groups);
+        return new GroupListResult(error, groups);
     }
 
     /**
@@ -250,14 +266,14 @@ public final class GroupCoordinator {
             MemberClaim claim,
             List<OffsetCommit> offsets,
             Executor host,
-            Consumer<CommitAnswer> answer) {
+            Consumer<OffsetCommitResult> answer) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.commit(groupId, slot, claim, offsets, answer), host);
     }
 
     /** The committed offsets of a group as the store has them, after all commits that came before; none if there is no such group. */
-    public void fetch(OffsetQuery query, Executor host, Consumer<FetchedOffsets> answer) {
+    public void fetch(CommittedOffsetQuery query, Executor host, Consumer<OffsetFetchResult> answer) {
         int slot = GroupSlots.of(query.groupId());
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.fetch(query, slot, answer), host);
@@ -265,7 +281,7 @@ public final class GroupCoordinator {
 
     /** Forgets committed offsets, but not those of topics that members of the group subscribe to. */
     public void deleteOffsets(
-            String groupId, List<TopicOffsets> topics, Executor host, Consumer<DeletedOffsets> answer) {
+            String groupId, List<TopicOffsetKeys> topics, Executor host, Consumer<OffsetDeleteResult> answer) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.deleteOffsets(groupId, slot, topics, answer), host);
@@ -282,13 +298,13 @@ public final class GroupCoordinator {
     private final class Events implements GroupShard.Listener {
 
         @Override
-        public void failed(Throwable failure) {
-            keeper.failed(failure);
+        public void onStoreFailure(Throwable failure) {
+            slotManager.onStoreFailure(failure);
         }
 
         @Override
-        public void lost(Set<Integer> slots) {
-            keeper.lost(slots);
+        public void onSlotsLost(Set<Integer> slots) {
+            slotManager.onSlotsLost(slots);
         }
     }
 }

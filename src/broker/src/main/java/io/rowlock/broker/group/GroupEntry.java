@@ -1,5 +1,8 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.group.classic.ClassicGroup;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.ports.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -8,22 +11,22 @@ final class GroupEntry {
 
     private final ClassicGroup group;
     /** The group as the store has it; null if it does not. */
-    private @Nullable GroupSnapshot kept;
+    private @Nullable GroupSnapshot persisted;
     /** The group as it was before it was deleted. */
-    private @Nullable GroupSnapshot last;
+    private @Nullable GroupSnapshot beforeDeletion;
 
-    private @Nullable GroupWrite newestWrite;
+    private @Nullable GroupWriteOperation pendingWrite;
 
     private Scheduler.@Nullable Timer timer;
     private long timerAtNanos;
     /** The shard's count of accepted operations when the last of this group was accepted. */
     private long touched;
-    /** The last one that {@link #beganGeneration} knows of. */
+    /** The last one that {@link #pollNewGeneration} knows of. */
     private int generation;
 
     GroupEntry(ClassicGroup group, @Nullable GroupSnapshot kept) {
         this.group = group;
-        this.kept = kept;
+        this.persisted = kept;
         this.generation = group.generation();
     }
 
@@ -37,7 +40,7 @@ final class GroupEntry {
 
     /** What is to be kept of the group now. */
     GroupSnapshot snapshot() {
-        return last == null ? group.snapshot() : last;
+        return beforeDeletion == null ? group.snapshot() : beforeDeletion;
     }
 
     /**
@@ -45,69 +48,69 @@ final class GroupEntry {
      * is kept.
      */
     @Nullable
-    GroupSnapshot published() {
-        return newestWrite == null && kept != null ? group.snapshot() : kept;
+    GroupSnapshot visibleSnapshot() {
+        return pendingWrite == null && persisted != null ? group.snapshot() : persisted;
     }
 
-    /** As {@link #published}, in short. */
+    /** As {@link #visibleSnapshot}, in short. */
     @Nullable
-    GroupListing listing() {
-        GroupSnapshot before = kept;
+    GroupOverview listing() {
+        GroupSnapshot before = persisted;
         if (before == null) {
             return null;
         }
-        return newestWrite == null
-                ? new GroupListing(groupId(), group.phase(), group.protocolType())
-                : GroupListing.of(before);
+        return pendingWrite == null
+                ? new GroupOverview(groupId(), group.phase(), group.protocolType())
+                : GroupOverview.of(before);
     }
 
     /** Ends the group, which has no members. */
-    void deleted(GroupSnapshot before) {
-        last = before;
+    void markDeleted(GroupSnapshot before) {
+        beforeDeletion = before;
     }
 
     // What is to be kept
 
     /** The last write that is not kept yet: whatever the group tells from now on waits for it. */
     @Nullable
-    GroupWrite newestWrite() {
-        return newestWrite;
+    GroupWriteOperation pendingWrite() {
+        return pendingWrite;
     }
 
-    void newestWrite(GroupWrite write) {
-        newestWrite = write;
+    void pendingWrite(GroupWriteOperation write) {
+        pendingWrite = write;
     }
 
-    void kept(GroupWrite write, GroupSnapshot snapshot) {
-        kept = snapshot;
-        notKept(write);
+    void persisted(GroupWriteOperation write, GroupSnapshot snapshot) {
+        persisted = snapshot;
+        clearWrite(write);
     }
 
-    void notKept(GroupWrite write) {
-        if (newestWrite == write) {
-            newestWrite = null;
+    void clearWrite(GroupWriteOperation write) {
+        if (pendingWrite == write) {
+            pendingWrite = null;
         }
     }
 
     /** The store has the group, with whatever it knew of it before. */
-    void keptSomehow() {
-        if (kept == null) {
-            kept = GroupSnapshot.empty(groupId());
+    void markPersisted() {
+        if (persisted == null) {
+            persisted = GroupSnapshot.empty(groupId());
         }
     }
 
     /** Whether the store has the group. */
-    boolean isKept() {
-        return kept != null;
+    boolean isPersisted() {
+        return persisted != null;
     }
 
     /** The store has the group no more. */
-    void forgotten() {
-        kept = null;
+    void markUnpersisted() {
+        persisted = null;
     }
 
     /** Whether the group has begun another generation since the last call. */
-    boolean beganGeneration() {
+    boolean pollNewGeneration() {
         int before = generation;
         generation = group.generation();
         return generation != before;
@@ -122,31 +125,31 @@ final class GroupEntry {
     }
 
     /** Whether nothing is kept of the group, nothing will be, and nothing goes on in it. */
-    boolean isNothing() {
-        return kept == null
-                && newestWrite == null
-                && group.phase() == GroupPhase.EMPTY
+    boolean isUnused() {
+        return persisted == null
+                && pendingWrite == null
+                && group.phase() == ClassicGroupState.EMPTY
                 && group.nextDueNanos() == Long.MAX_VALUE;
     }
 
     // Its timer
 
     /** Whether a timer rings at {@code dueNanos} or before. */
-    boolean isWatched(long dueNanos) {
+    boolean hasTimerBy(long dueNanos) {
         return timer != null && timerAtNanos - dueNanos <= 0;
     }
 
-    void watch(Scheduler.Timer next, long dueNanos) {
-        unwatch();
+    void setTimer(Scheduler.Timer next, long dueNanos) {
+        cancelTimer();
         timer = next;
         timerAtNanos = dueNanos;
     }
 
-    void rang() {
+    void onTimerFired() {
         timer = null;
     }
 
-    void unwatch() {
+    void cancelTimer() {
         if (timer != null) {
             timer.cancel();
             timer = null;

@@ -1,5 +1,20 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.effects.Guarded;
+import io.rowlock.broker.group.offsets.OffsetCommitResult;
+import io.rowlock.broker.group.offsets.OffsetDeleteResult;
+import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.offsets.TopicOffsetKeys;
+import io.rowlock.broker.group.queue.OperationQueue;
+import io.rowlock.broker.group.slot.ShardSlots;
+import io.rowlock.broker.group.slot.SlotState;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.RandomSource;
@@ -17,21 +32,21 @@ import org.jspecify.annotations.Nullable;
  * Some slots with their groups: acquired, loaded, served, lost, and given up at the end. Confined to its owner but for what
  * says otherwise.
  */
-final class GroupShard implements OperationQueue.Shard {
+public final class GroupShard implements OperationQueue.Shard {
 
     private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
 
     /** What a shard takes from the world. */
-    record Ports(Clock clock, Scheduler scheduler, RandomSource random) {}
+    public record Ports(Clock clock, Scheduler scheduler, RandomSource random) {}
 
     /** What a shard tells the coordinator, on its owner. */
     interface Listener {
 
-        /** The store failed; {@link #granted} is awaited before anything more is asked of it. */
-        void failed(Throwable failure);
+        /** The store failed; {@link #onSlotsGranted} is awaited before anything more is asked of it. */
+        void onStoreFailure(Throwable failure);
 
         /** These slots were lost to another node. */
-        void lost(Set<Integer> slots);
+        void onSlotsLost(Set<Integer> slots);
     }
 
     private final GroupStore store;
@@ -42,16 +57,16 @@ final class GroupShard implements OperationQueue.Shard {
     private final Listener listener;
     private final OperationQueue queue;
     private final GroupTable groups;
-    private final ShardDoubts doubts;
-    private final ShardOffsets offsets;
-    private final ShardExpiry expiry;
+    private final GroupsPendingReload pendingReload;
+    private final ShardRequests offsets;
+    private final OffsetExpiryTask expiry;
     private int loads;
     /** What requests are told once this stops. */
     private @Nullable ErrorCode stopping;
 
     private @Nullable Runnable onStopped;
     private @Nullable Runnable onLoaded;
-    private Scheduler.@Nullable Timer patience;
+    private Scheduler.@Nullable Timer stopTimer;
 
     GroupShard(
             GroupStore store,
@@ -69,10 +84,10 @@ final class GroupShard implements OperationQueue.Shard {
         this.listener = listener;
         this.queue = new OperationQueue(store, owner, ports, this, limits);
         this.groups = new GroupTable(owner, ports, settings.groups(), queue);
-        this.doubts = new ShardDoubts(groups, queue, this::serves);
-        this.groups.onGivenUp(doubts::add);
-        this.offsets = new ShardOffsets(owner, ports, settings.commitTimeout(), groups, queue, doubts);
-        this.expiry = new ShardExpiry(owner, ports.scheduler(), settings, this.slots, groups, queue);
+        this.pendingReload = new GroupsPendingReload(groups, queue, this::serves);
+        this.groups.setReloader(pendingReload::add);
+        this.offsets = new ShardRequests(owner, ports, settings.commitTimeout(), groups, queue, pendingReload);
+        this.expiry = new OffsetExpiryTask(owner, ports.scheduler(), settings, this.slots, groups, queue);
     }
 
     OwnerExecutor owner() {
@@ -92,12 +107,12 @@ final class GroupShard implements OperationQueue.Shard {
     // Requests
 
     /** What a request is told at once that concerns a group of {@code slot}; NONE if it is served. */
-    private ErrorCode refusal(String groupId, int slot) {
+    private ErrorCode checkAvailable(String groupId, int slot) {
         if (stopping != null) {
             return stopping;
         }
-        ErrorCode refusal = slots.state(slot).refusal();
-        return refusal == ErrorCode.NONE ? doubts.refusal(groupId) : refusal;
+        ErrorCode refusal = slots.state(slot).error();
+        return refusal == ErrorCode.NONE ? pendingReload.checkAvailable(groupId) : refusal;
     }
 
     private boolean serves(int slot) {
@@ -105,25 +120,25 @@ final class GroupShard implements OperationQueue.Shard {
     }
 
     void onGroup(String groupId, int slot, boolean create, GroupEvent event, Consumer<ErrorCode> refused) {
-        if (!groups.mayWait(groupId) && refusal(groupId, slot) == ErrorCode.NONE) {
+        if (!groups.canDeferResponse(groupId) && checkAvailable(groupId, slot) == ErrorCode.NONE) {
             refused.accept(OperationQueue.TRY_AGAIN);
             return;
         }
         GroupEntry entry = find(groupId, slot, create, refused);
         if (entry != null) {
-            guard(entry, () -> groups.meet(entry, event), refused);
+            runGuarded(entry, () -> groups.handle(entry, event), refused);
         }
     }
 
-    void onGroupNow(String groupId, int slot, GroupEvent event, Consumer<ErrorCode> refused) {
+    void onGroupImmediately(String groupId, int slot, GroupEvent event, Consumer<ErrorCode> refused) {
         GroupEntry entry = find(groupId, slot, false, refused);
         if (entry != null) {
-            guard(entry, () -> groups.meetNow(entry, event), refused);
+            runGuarded(entry, () -> groups.handleImmediately(entry, event), refused);
         }
     }
 
     private @Nullable GroupEntry find(String groupId, int slot, boolean create, Consumer<ErrorCode> refused) {
-        ErrorCode refusal = refusal(groupId, slot);
+        ErrorCode refusal = checkAvailable(groupId, slot);
         if (refusal != ErrorCode.NONE) {
             refused.accept(refusal);
             return null;
@@ -132,14 +147,14 @@ final class GroupShard implements OperationQueue.Shard {
             refused.accept(OperationQueue.TRY_AGAIN);
             return null;
         }
-        GroupEntry entry = create ? groups.findOrMake(groupId) : groups.find(groupId);
+        GroupEntry entry = create ? groups.findOrCreateForClient(groupId) : groups.find(groupId);
         if (entry == null) {
             refused.accept(ErrorCode.GROUP_ID_NOT_FOUND);
         }
         return entry;
     }
 
-    private static void guard(GroupEntry entry, Runnable task, Consumer<ErrorCode> refused) {
+    private static void runGuarded(GroupEntry entry, Runnable task, Consumer<ErrorCode> refused) {
         try {
             task.run();
         } catch (RuntimeException e) {
@@ -148,56 +163,61 @@ final class GroupShard implements OperationQueue.Shard {
         }
     }
 
-    void describe(String groupId, int slot, Consumer<DescribedGroup> answer) {
-        ErrorCode refusal = refusal(groupId, slot);
+    void describe(String groupId, int slot, Consumer<DescribeGroupResult> answer) {
+        ErrorCode refusal = checkAvailable(groupId, slot);
         GroupEntry entry = refusal == ErrorCode.NONE ? groups.find(groupId) : null;
-        GroupSnapshot published = entry == null ? null : entry.published();
+        GroupSnapshot published = entry == null ? null : entry.visibleSnapshot();
         if (published != null) {
-            answer.accept(new DescribedGroup(ErrorCode.NONE, published));
+            answer.accept(new DescribeGroupResult(ErrorCode.NONE, published));
         } else {
-            answer.accept(DescribedGroup.refused(refusal == ErrorCode.NONE ? ErrorCode.GROUP_ID_NOT_FOUND : refusal));
+            answer.accept(
+                    DescribeGroupResult.failure(refusal == ErrorCode.NONE ? ErrorCode.GROUP_ID_NOT_FOUND : refusal));
         }
     }
 
-    ListedGroups list() {
+    GroupListResult list() {
         if (stopping != null) {
-            return new ListedGroups(ErrorCode.COORDINATOR_NOT_AVAILABLE, List.of());
+            return new GroupListResult(ErrorCode.COORDINATOR_NOT_AVAILABLE, List.of());
         }
-        return slots.isLoading() || !doubts.isEmpty()
-                ? new ListedGroups(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, List.of())
-                : new ListedGroups(ErrorCode.NONE, groups.list());
+        return slots.isLoading() || !pendingReload.isEmpty()
+                ? new GroupListResult(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, List.of())
+                : new GroupListResult(ErrorCode.NONE, groups.list());
     }
 
     void commit(
-            String groupId, int slot, MemberClaim claim, List<OffsetCommit> commits, Consumer<CommitAnswer> answer) {
-        ErrorCode refusal = refusal(groupId, slot);
+            String groupId,
+            int slot,
+            MemberClaim claim,
+            List<OffsetCommit> commits,
+            Consumer<OffsetCommitResult> answer) {
+        ErrorCode refusal = checkAvailable(groupId, slot);
         if (refusal == ErrorCode.NONE) {
             offsets.commit(groupId, slot, claim, commits, answer);
         } else {
-            answer.accept(CommitAnswer.refused(refusal));
+            answer.accept(OffsetCommitResult.failure(refusal));
         }
     }
 
-    void fetch(OffsetQuery query, int slot, Consumer<FetchedOffsets> answer) {
-        ErrorCode refusal = refusal(query.groupId(), slot);
+    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> answer) {
+        ErrorCode refusal = checkAvailable(query.groupId(), slot);
         if (refusal == ErrorCode.NONE) {
             offsets.fetch(query, slot, answer);
         } else {
-            answer.accept(FetchedOffsets.refused(refusal));
+            answer.accept(OffsetFetchResult.failure(refusal));
         }
     }
 
-    void deleteOffsets(String groupId, int slot, List<TopicOffsets> topics, Consumer<DeletedOffsets> answer) {
-        ErrorCode refusal = refusal(groupId, slot);
+    void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> answer) {
+        ErrorCode refusal = checkAvailable(groupId, slot);
         if (refusal == ErrorCode.NONE) {
             offsets.deleteOffsets(groupId, slot, topics, answer);
         } else {
-            answer.accept(DeletedOffsets.refused(refusal));
+            answer.accept(OffsetDeleteResult.failure(refusal));
         }
     }
 
     void deleteGroup(String groupId, int slot, Consumer<ErrorCode> answer) {
-        ErrorCode refusal = refusal(groupId, slot);
+        ErrorCode refusal = checkAvailable(groupId, slot);
         if (refusal == ErrorCode.NONE) {
             offsets.deleteGroup(groupId, slot, answer);
         } else {
@@ -207,15 +227,15 @@ final class GroupShard implements OperationQueue.Shard {
 
     // Slots
 
-    /** Has nothing sent to the store until {@link #granted}; runs {@code then} when nothing is under way. Any thread. */
-    void pause(Runnable then) {
+    /** Has nothing sent to the store until {@link #onSlotsGranted}; runs {@code then} when nothing is under way. Any thread. */
+    public void pause(Runnable then) {
         owner.execute(() -> queue.pause(then));
     }
 
     /** Takes over the slots that the node holds now, under new epochs; those that it lost meanwhile are loaded anew. Any thread. */
-    void granted(Map<Integer, SlotGrant> held) {
+    public void onSlotsGranted(Map<Integer, SlotGrant> held) {
         owner.execute(() -> {
-            drop(slots.granted(held));
+            unloadSlots(slots.applyGrants(held));
             queue.resume();
             loads++;
             Set<Integer> toLoad = slots.toLoad();
@@ -226,12 +246,12 @@ final class GroupShard implements OperationQueue.Shard {
     }
 
     /** Gives up slots that are another node's, so far as they are this shard's. Any thread. */
-    void lose(Set<Integer> lost) {
+    public void revokeSlots(Set<Integer> lost) {
         owner.execute(() -> {
             Set<Integer> mine = new HashSet<>(lost);
             mine.retainAll(slots.all());
-            slots.lose(mine);
-            drop(mine);
+            slots.markLost(mine);
+            unloadSlots(mine);
         });
     }
 
@@ -239,11 +259,11 @@ final class GroupShard implements OperationQueue.Shard {
     void whenLoaded(Runnable then) {
         owner.execute(() -> {
             onLoaded = then;
-            tellLoaded();
+            maybeNotifyLoaded();
         });
     }
 
-    private void tellLoaded() {
+    private void maybeNotifyLoaded() {
         Runnable then = onLoaded;
         if (then != null && slots.toLoad().isEmpty()) {
             onLoaded = null;
@@ -258,23 +278,23 @@ final class GroupShard implements OperationQueue.Shard {
                         return;
                     }
                     if (failure != null) {
-                        listener.failed(failure);
+                        listener.onStoreFailure(failure);
                     } else {
-                        loaded(toLoad, loaded);
+                        onGroupsLoaded(toLoad, loaded);
                     }
                 }));
     }
 
-    private void loaded(Set<Integer> asked, Collection<GroupSnapshot> loaded) {
+    private void onGroupsLoaded(Set<Integer> asked, Collection<GroupSnapshot> loaded) {
         Set<Integer> stillHeld = slots.toLoad();
         stillHeld.retainAll(asked);
         for (GroupSnapshot group : loaded) {
             if (stillHeld.contains(GroupSlots.of(group.groupId()))) {
-                doubts.restore(group);
+                pendingReload.restore(group);
             }
         }
-        slots.loaded(stillHeld);
-        tellLoaded();
+        slots.markLoaded(stillHeld);
+        maybeNotifyLoaded();
     }
 
     @Override
@@ -283,22 +303,22 @@ final class GroupShard implements OperationQueue.Shard {
     }
 
     @Override
-    public void lost(Set<Integer> lost) {
-        slots.lose(lost);
-        drop(lost);
-        listener.lost(lost);
+    public void onSlotsLost(Set<Integer> lost) {
+        slots.markLost(lost);
+        unloadSlots(lost);
+        listener.onSlotsLost(lost);
     }
 
-    private void drop(Set<Integer> lost) {
+    private void unloadSlots(Set<Integer> lost) {
         if (!lost.isEmpty()) {
-            groups.abandon(lost, ErrorCode.NOT_COORDINATOR);
-            queue.refuseSlots(lost, ErrorCode.NOT_COORDINATOR);
+            groups.unload(lost, ErrorCode.NOT_COORDINATOR);
+            queue.failSlots(lost, ErrorCode.NOT_COORDINATOR);
         }
     }
 
     @Override
-    public void failed(Throwable failure) {
-        listener.failed(failure);
+    public void onStoreFailure(Throwable failure) {
+        listener.onStoreFailure(failure);
     }
 
     // From start to stop
@@ -317,32 +337,32 @@ final class GroupShard implements OperationQueue.Shard {
         stopping = refusal;
         onStopped = then;
         expiry.stop();
-        patience =
-                ports.scheduler().schedule(settings.commitTimeout(), () -> owner.execute(this::giveUp, Runnable::run));
-        idle();
+        stopTimer = ports.scheduler()
+                .schedule(settings.commitTimeout(), () -> owner.execute(this::onStopTimeout, Runnable::run));
+        onIdle();
     }
 
-    private void giveUp() {
+    private void onStopTimeout() {
         if (onStopped != null && stopping != null) {
-            queue.refuseAll(stopping);
-            stopped(onStopped);
+            queue.failAll(stopping);
+            finishStop(onStopped);
         }
     }
 
     @Override
-    public void idle() {
+    public void onIdle() {
         if (onStopped != null && queue.isIdle()) {
-            stopped(onStopped);
+            finishStop(onStopped);
         }
     }
 
-    private void stopped(Runnable then) {
+    private void finishStop(Runnable then) {
         onStopped = null;
-        if (patience != null) {
-            patience.cancel();
+        if (stopTimer != null) {
+            stopTimer.cancel();
         }
         offsets.stop();
-        groups.abandon(slots.all(), stopping == null ? ErrorCode.COORDINATOR_NOT_AVAILABLE : stopping);
+        groups.unload(slots.all(), stopping == null ? ErrorCode.COORDINATOR_NOT_AVAILABLE : stopping);
         then.run();
     }
 }

@@ -1,5 +1,13 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.group.offsets.OffsetCommitOperation;
+import io.rowlock.broker.group.offsets.OffsetDeleteOperation;
+import io.rowlock.broker.group.offsets.OffsetExpiryOperation;
+import io.rowlock.broker.group.offsets.OffsetFetchOperation;
+import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.OffsetCommit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,12 +19,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What an operation asks of the store: those of one kind can be asked in one statement. */
-enum OperationKind {
+public enum OperationKind {
     GROUP_WRITE {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
             Map<String, GroupSnapshot> latest = new LinkedHashMap<>();
-            for (GroupWrite write : Operation.all(GroupWrite.class, operations)) {
+            for (GroupWriteOperation write : StoreOperation.all(GroupWriteOperation.class, operations)) {
                 GroupSnapshot snapshot = write.entry().snapshot();
                 // The last one counts: an earlier one may be of a group of that name that was deleted since.
                 latest.put(write.groupId(), snapshot);
@@ -27,13 +36,14 @@ enum OperationKind {
     },
     COMMIT {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
             List<OffsetCommit> offsets = new ArrayList<>();
-            for (Operation operation : operations) {
-                offsets.addAll(((CommitOperation) operation).offsets());
+            for (StoreOperation operation : operations) {
+                offsets.addAll(((OffsetCommitOperation) operation).offsets());
             }
             return store.commitOffsets(held, offsets).thenApply(kept -> {
-                Operation.all(CommitOperation.class, operations)
+                StoreOperation.all(OffsetCommitOperation.class, operations)
                         .forEach(commit -> commit.missing(kept.missingTopics()));
                 return kept.lostSlots();
             });
@@ -41,10 +51,11 @@ enum OperationKind {
     },
     FETCH {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
-            List<FetchOperation> fetches = Operation.all(FetchOperation.class, operations);
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
+            List<OffsetFetchOperation> fetches = StoreOperation.all(OffsetFetchOperation.class, operations);
             return store.fetchOffsets(
-                            fetches.stream().map(FetchOperation::query).toList())
+                            fetches.stream().map(OffsetFetchOperation::query).toList())
                     .thenApply(found -> {
                         for (int i = 0; i < found.size(); i++) {
                             fetches.get(i).found(found.get(i));
@@ -55,48 +66,52 @@ enum OperationKind {
     },
     GROUP_RELOAD {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
-            List<GroupReload> reloads = Operation.all(GroupReload.class, operations);
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
+            List<GroupReloadOperation> reloads = StoreOperation.all(GroupReloadOperation.class, operations);
             return store.loadGroups(held.keySet()).thenApply(loaded -> {
                 Map<String, GroupSnapshot> found =
                         loaded.stream().collect(Collectors.toMap(GroupSnapshot::groupId, Function.identity()));
-                reloads.forEach(reload -> reload.found(found.get(reload.groupId())));
+                reloads.forEach(reload -> reload.result(found.get(reload.groupId())));
                 return Set.of();
             });
         }
     },
     OFFSET_DELETION {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
             return store.deleteOffsets(
                     held,
-                    Operation.all(OffsetDeletion.class, operations).stream()
+                    StoreOperation.all(OffsetDeleteOperation.class, operations).stream()
                             .flatMap(deletion -> deletion.offsets().stream())
                             .toList());
         }
     },
     GROUP_DELETION {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
-            Operation.all(GroupDeletion.class, operations).forEach(GroupDeletion::sent);
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
+            StoreOperation.all(GroupDeleteOperation.class, operations).forEach(GroupDeleteOperation::sent);
             return store.deleteGroups(
-                    held, operations.stream().map(Operation::groupId).collect(Collectors.toSet()));
+                    held, operations.stream().map(StoreOperation::groupId).collect(Collectors.toSet()));
         }
     },
     /** Concerns all groups of a slot; nothing overtakes it. */
     EXPIRY {
         @Override
-        CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations) {
-            Expiry expiry = (Expiry) operations.get(0);
+        public CompletionStage<Set<Integer>> send(
+                GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations) {
+            OffsetExpiryOperation expiry = (OffsetExpiryOperation) operations.get(0);
             return store.expireOffsets(held, expiry.retention()).thenApply(gone -> {
-                expiry.gone(gone);
+                expiry.deletedGroups(gone);
                 return new HashSet<>();
             });
         }
     };
 
     /** Whether it waits for somebody who has locked rows of the group: what only reads does not. */
-    final boolean locksRows() {
+    public final boolean locksRows() {
         return this != FETCH && this != GROUP_RELOAD;
     }
 
@@ -107,5 +122,6 @@ enum OperationKind {
      * @param operations all of this kind, at least one
      * @return completes with the slots that turned out to be lost
      */
-    abstract CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<Operation> operations);
+    public abstract CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> operations);
 }

@@ -80,7 +80,7 @@ public final class BrokerMetrics {
     public static final Metric SYNCS = Metric.histogram("rowlock_log_sync_seconds", "How long syncs of logs took");
     public static final Metric DISK_FREE =
             Metric.gauge("rowlock_disk_free_bytes", "What can still be written to the disk of the data directory");
-    public static final Metric DISK_SHORT = Metric.gauge(
+    public static final Metric DISK_FULL = Metric.gauge(
             "rowlock_disk_full", "1 while records are refused because the disk has no more than its reserve left");
     public static final Metric COMPACTIONS =
             Metric.counter("rowlock_compactions_total", "Compactions of logs that were done or failed", "outcome");
@@ -99,7 +99,7 @@ public final class BrokerMetrics {
             "Since the last renewal that was confirmed; a quarter of rowlock.lease.ttl is normal");
     public static final Metric LEASE_RENEWALS = Metric.counter(
             "rowlock_lease_renewals_total", "Renewals of the lease that were confirmed or failed", "outcome");
-    public static final Metric DEPOSED =
+    public static final Metric BROKERS_FENCED =
             Metric.counter("rowlock_elections_total", "Nodes that this one deposed, so that others lead what they led");
 
     public static final Metric EVENT_LOOP_DELAYS = Metric.histogram(
@@ -138,7 +138,7 @@ public final class BrokerMetrics {
                 REPLICA_LAG,
                 SYNCS,
                 DISK_FREE,
-                DISK_SHORT,
+                DISK_FULL,
                 COMPACTIONS,
                 COMPACTED_BYTES,
                 GROUPS,
@@ -146,7 +146,7 @@ public final class BrokerMetrics {
                 LEASE_HELD,
                 LEASE_AGE,
                 LEASE_RENEWALS,
-                DEPOSED,
+                BROKERS_FENCED,
                 EVENT_LOOP_DELAYS,
                 OWNER_DELAYS);
     }

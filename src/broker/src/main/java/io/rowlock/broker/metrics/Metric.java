@@ -6,10 +6,10 @@ import java.util.List;
  * What a figure is: the one place that says so to those who export it.
  *
  * @param name as Prometheus has it, with its unit; a counter's ends in {@code _total}
- * @param meaning one sentence, or less
+ * @param help one sentence, or less
  * @param labels the names of what tells its series apart
  */
-public record Metric(Kind kind, String name, String meaning, List<String> labels) {
+public record Metric(Kind kind, String name, String help, List<String> labels) {
 
     /** How its value is to be read. */
     public enum Kind {

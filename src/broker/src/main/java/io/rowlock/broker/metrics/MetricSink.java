@@ -12,5 +12,5 @@ public interface MetricSink {
     }
 
     /** Of a histogram; {@code labels} as in {@link #value}. */
-    void times(Metric metric, Durations durations, String... labels);
+    void histogram(Metric metric, LatencyHistogram durations, String... labels);
 }

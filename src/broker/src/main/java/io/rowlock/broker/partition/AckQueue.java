@@ -25,7 +25,7 @@ final class AckQueue {
     }
 
     /** Acknowledges what lies below {@code confirmedEnd}, or tells it of {@code error}. */
-    void confirm(long confirmedEnd, long logStartOffset, ErrorCode error) {
+    void completeUpTo(long confirmedEnd, long logStartOffset, ErrorCode error) {
         for (PartitionAppend head = waiting.peek();
                 head != null && head.lastOffset() < confirmedEnd;
                 head = waiting.peek()) {
@@ -33,7 +33,7 @@ final class AckQueue {
             if (error == ErrorCode.NONE) {
                 head.acknowledge(logStartOffset);
             } else {
-                head.refuse(error, "written, but too few replicas are in sync");
+                head.reject(error, "written, but too few replicas are in sync");
             }
         }
     }
@@ -41,16 +41,16 @@ final class AckQueue {
     void expire(long nowNanos) {
         for (Iterator<PartitionAppend> each = waiting.iterator(); each.hasNext(); ) {
             PartitionAppend append = each.next();
-            if (append.isLate(nowNanos)) {
+            if (append.isExpired(nowNanos)) {
                 each.remove();
-                append.refuse(ErrorCode.REQUEST_TIMED_OUT, "written, but not confirmed in the time the request allows");
+                append.reject(ErrorCode.REQUEST_TIMED_OUT, "written, but not confirmed in the time the request allows");
             }
         }
     }
 
-    void refuseAll(ErrorCode error, @Nullable String message) {
+    void rejectAll(ErrorCode error, @Nullable String message) {
         for (PartitionAppend head = waiting.poll(); head != null; head = waiting.poll()) {
-            head.refuse(error, message);
+            head.reject(error, message);
         }
     }
 }

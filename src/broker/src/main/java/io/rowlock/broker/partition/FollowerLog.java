@@ -1,8 +1,12 @@
 package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.partition.fetch.FetchedBatches;
+import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.epoch.EpochEnd;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The log of a replica that follows, for whoever fetches from its leader: each call names the leader epoch that it goes by, and
- * answers {@link FollowResult.Over} once the replica follows under another one or not at all.
+ * answers {@link FollowResult.NotFollowing} once the replica follows under another one or not at all.
  */
 public final class FollowerLog {
     private final Partition partition;
@@ -28,7 +32,7 @@ public final class FollowerLog {
      * confirmed by it.
      */
     public CompletionStage<FollowResult> position(int leaderEpoch) {
-        return asFollower(leaderEpoch, FollowerRole::answerPosition);
+        return asFollower(leaderEpoch, FollowerRole::completeWithPosition);
     }
 
     /**
@@ -43,24 +47,24 @@ public final class FollowerLog {
      */
     public CompletionStage<FollowResult> appendFromLeader(
             int leaderEpoch, ByteBuf records, long leaderHighWatermark, long leaderLogStart, Executor host) {
-        FollowNews news = new FollowNews(leaderHighWatermark, leaderLogStart);
+        LeaderOffsets news = new LeaderOffsets(leaderHighWatermark, leaderLogStart);
         CompletableFuture<FollowResult> answer = new CompletableFuture<>();
-        owner.execute(partition, ifFollowing(leaderEpoch, take(records, leaderEpoch, news), answer), host);
+        owner.execute(partition, ifFollowing(leaderEpoch, appendTask(records, leaderEpoch, news), answer), host);
         owner.execute(partition, records::release, host);
         return answer;
     }
 
-    private static BiConsumer<FollowerRole, CompletableFuture<FollowResult>> take(
-            ByteBuf records, int leaderEpoch, FollowNews news) {
+    private static BiConsumer<FollowerRole, CompletableFuture<FollowResult>> appendTask(
+            ByteBuf records, int leaderEpoch, LeaderOffsets news) {
         if (!records.isReadable()) {
-            return (follower, answer) -> follower.follow(answer, news);
+            return (follower, answer) -> follower.applyLeaderOffsets(answer, news);
         }
         try {
-            LeaderRecords first = LeaderRecords.check(records, leaderEpoch);
+            FetchedBatches first = FetchedBatches.validate(records, leaderEpoch);
             return (follower, answer) -> follower.append(answer, records, first, news);
         } catch (IllegalArgumentException e) {
             String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            return (follower, answer) -> follower.refuse(answer, why);
+            return (follower, answer) -> follower.reject(answer, why);
         }
     }
 
@@ -74,8 +78,8 @@ public final class FollowerLog {
     }
 
     /** Throws the log away and goes on where the leader's begins. Any thread; completes on the owner when that is durable. */
-    public CompletionStage<FollowResult> startOver(int leaderEpoch, long leaderLogStart) {
-        return asFollower(leaderEpoch, (follower, answer) -> follower.startOver(answer, leaderLogStart));
+    public CompletionStage<FollowResult> truncateFullyAndStartAt(int leaderEpoch, long leaderLogStart) {
+        return asFollower(leaderEpoch, (follower, answer) -> follower.truncateFullyAndStartAt(answer, leaderLogStart));
     }
 
     private CompletionStage<FollowResult> asFollower(
@@ -94,7 +98,7 @@ public final class FollowerLog {
             if (follower != null && follower.follows(leaderEpoch)) {
                 task.accept(follower, answer);
             } else {
-                answer.complete(new FollowResult.Over());
+                answer.complete(new FollowResult.NotFollowing());
             }
         };
     }
@@ -103,19 +107,19 @@ public final class FollowerLog {
      * What the replica has while nobody leads it under that epoch, which therefore stays as it is; null if that is not so. Any
      * thread; completes on the owner, once all that is written is confirmed.
      */
-    public CompletionStage<@Nullable ReplicaReport> standing(int leaderEpoch) {
+    public CompletionStage<@Nullable ReplicaReport> recoveryReport(int leaderEpoch) {
         CompletableFuture<FollowResult> confirmed = new CompletableFuture<>();
         owner.execute(partition, () -> {
             FollowerRole follower = partition.followerRole();
-            if (follower != null && follower.isLeftAlone(leaderEpoch)) {
-                follower.answerPosition(confirmed);
+            if (follower != null && follower.isLeaderless(leaderEpoch)) {
+                follower.completeWithPosition(confirmed);
             } else {
-                confirmed.complete(new FollowResult.Over());
+                confirmed.complete(new FollowResult.NotFollowing());
             }
         });
         return confirmed.thenApply(result -> {
             LogSnapshot written = partition.view().snapshot();
-            return result instanceof FollowResult.At && written != null
+            return result instanceof FollowResult.Continue && written != null
                     ? new ReplicaReport(
                             partition.key().id(), leaderEpoch, written.lastRecordEpoch(), written.endOffset())
                     : null;

@@ -1,10 +1,15 @@
 package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.broker.cluster.OutageReport;
+import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.partition.PartitionView.Status;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.partition.fetch.FetchPosition;
+import io.rowlock.broker.partition.fetch.FetchedBatches;
+import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.LogView;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +26,9 @@ final class FollowerRole implements Role {
     private static final System.Logger LOG = System.getLogger(FollowerRole.class.getName());
 
     /** What cannot be taken now is asked for again after so long. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private static final FollowResult OVER = new FollowResult.Over();
+    private static final FollowResult NOT_FOLLOWING = new FollowResult.NotFollowing();
 
     private final Partition partition;
     private final ReplicaEnvironment environment;
@@ -32,13 +37,13 @@ final class FollowerRole implements Role {
     private final int leader;
     private final int epoch;
     /** What the fetcher asked for and was not answered yet. */
-    private final List<CompletableFuture<FollowResult>> open = new ArrayList<>();
+    private final List<CompletableFuture<FollowResult>> pending = new ArrayList<>();
     /** Of them those that are answered once everything written is confirmed. */
     private final List<CompletableFuture<FollowResult>> unconfirmed = new ArrayList<>();
 
-    private long askedLogStart;
+    private long requestedLogStart;
     /** What the leader sends again and again fills no log; null if it never sent any such thing. */
-    private @Nullable OutageReport refusals;
+    private @Nullable OutageLogger rejections;
 
     FollowerRole(
             Partition partition,
@@ -66,35 +71,35 @@ final class FollowerRole implements Role {
     }
 
     /** Whether nobody leads under this epoch. */
-    boolean isLeftAlone(int leaderEpoch) {
+    boolean isLeaderless(int leaderEpoch) {
         return leader < 0 && leaderEpoch == epoch;
     }
 
     /** Says that the replica follows. */
     void begin() {
-        partition.toldHighWatermark(0);
-        show(published.get().highWatermark(), true);
+        partition.setLeaderHighWatermark(0);
+        publishView(published.get().highWatermark(), true);
     }
 
-    private void show(long highWatermark, boolean news) {
+    private void publishView(long highWatermark, boolean news) {
         PartitionView next =
                 new PartitionView(Status.FOLLOWING, leader, epoch, 0, log.snapshot(), highWatermark, highWatermark);
         if (news || highWatermark != published.get().highWatermark()) {
             published.publish(partition, next);
         } else {
-            published.replace(partition, next);
+            published.publishToFollowers(partition, next);
         }
     }
 
     @Override
-    public void moved() {
-        show(published.get().highWatermark(), false);
-        if (!unconfirmed.isEmpty() && log.confirmedEnd() >= log.end()) {
-            FollowResult here = new FollowResult.At(position());
+    public void onLogAdvanced() {
+        publishView(published.get().highWatermark(), false);
+        if (!unconfirmed.isEmpty() && log.confirmedEndOffset() >= log.endOffset()) {
+            FollowResult here = new FollowResult.Continue(position());
             List<CompletableFuture<FollowResult>> confirmed = List.copyOf(unconfirmed);
             unconfirmed.clear();
             confirmed.forEach(each -> each.complete(here));
-            open.removeIf(CompletableFuture::isDone);
+            pending.removeIf(CompletableFuture::isDone);
         }
     }
 
@@ -105,35 +110,35 @@ final class FollowerRole implements Role {
     }
 
     /** Answers where to go on once everything that is written is confirmed. */
-    void answerPosition(CompletableFuture<FollowResult> done) {
-        open.add(done);
+    void completeWithPosition(CompletableFuture<FollowResult> done) {
+        pending.add(done);
         whenConfirmed(done);
     }
 
     private void whenConfirmed(CompletableFuture<FollowResult> done) {
         unconfirmed.add(done);
         log.syncIfDue(false);
-        moved();
+        onLogAdvanced();
     }
 
     /** Answers later: what was sent could not be taken, and has to be fetched again once there is room for it. */
-    private void answerLater(CompletableFuture<FollowResult> done, int bytes) {
-        partition.later(PAUSE, () -> {
+    private void completeAfterDelay(CompletableFuture<FollowResult> done, int bytes) {
+        partition.schedule(RETRY_DELAY, () -> {
             if (done.isDone()) {
                 return;
             }
-            if (log.takingBack() || !hasRoom(bytes)) {
-                answerLater(done, bytes);
+            if (log.rollingBack() || !hasSpace(bytes)) {
+                completeAfterDelay(done, bytes);
             } else {
                 whenConfirmed(done);
             }
         });
     }
 
-    private boolean hasRoom(int bytes) {
-        boolean room = log.takeRoom(bytes) == null;
+    private boolean hasSpace(int bytes) {
+        boolean room = log.reserveSpace(bytes) == null;
         if (room) {
-            log.giveBackRoom(bytes);
+            log.releaseSpace(bytes);
         }
         return room;
     }
@@ -143,22 +148,22 @@ final class FollowerRole implements Role {
      *
      * @param first what is known of the records; empty news has none
      */
-    void append(CompletableFuture<FollowResult> done, ByteBuf records, LeaderRecords first, FollowNews news) {
-        open.add(done);
+    void append(CompletableFuture<FollowResult> done, ByteBuf records, FetchedBatches first, LeaderOffsets news) {
+        pending.add(done);
         LogSnapshot written = log.snapshot();
         long end = written.endOffset();
         boolean empty = written.startOffset() == end;
         if (empty && first.baseOffset() < end && first.lastOffset() >= end) {
             // The leader's log begins within this batch, and so must this one.
             records.retain();
-            cut(
+            runTruncation(
                     done,
                     "cannot begin with the batch at offset " + first.baseOffset(),
                     current -> current.truncateFullyAndStartAt(first.baseOffset()),
                     () -> write(done, records, news),
                     records::release);
         } else if (first.baseOffset() < end || (!empty && first.firstEpoch() < written.epochOf(end - 1))) {
-            refuse(
+            reject(
                     done,
                     "batch at offset " + first.baseOffset() + " of leader epoch " + first.firstEpoch()
                             + " does not fit to the log's end at " + end);
@@ -167,46 +172,46 @@ final class FollowerRole implements Role {
         }
     }
 
-    private void write(CompletableFuture<FollowResult> done, ByteBuf records, FollowNews news) {
+    private void write(CompletableFuture<FollowResult> done, ByteBuf records, LeaderOffsets news) {
         int bytes = records.readableBytes();
-        if (log.takeRoom(bytes) != null || !log.appendAsFollower(records)) {
-            answerLater(done, bytes);
+        if (log.reserveSpace(bytes) != null || !log.appendAsFollower(records)) {
+            completeAfterDelay(done, bytes);
         } else {
-            if (refusals != null) {
-                refusals.succeeded();
+            if (rejections != null) {
+                rejections.succeeded();
             }
-            environment.figures().received(bytes);
-            follow(done, news);
+            environment.metrics().recordBytesIn(bytes);
+            applyLeaderOffsets(done, news);
         }
     }
 
     /** What the leader sent is of no use: nothing of it was taken, and it is fetched anew after a pause. */
-    void refuse(CompletableFuture<FollowResult> done, String why) {
-        open.add(done);
-        if (refusals == null) {
-            refusals = new OutageReport(
+    void reject(CompletableFuture<FollowResult> done, String why) {
+        pending.add(done);
+        if (rejections == null) {
+            rejections = new OutageLogger(
                     partition.owner().clock(),
                     LOG,
                     "Taking what node " + leader + " sends as the leader of partition " + partition);
         }
-        refusals.failed(new IllegalArgumentException(why));
-        answerLater(done, 0);
+        rejections.failed(new IllegalArgumentException(why));
+        completeAfterDelay(done, 0);
     }
 
     /** Follows the leader's news, and answers where to go on. */
-    void follow(CompletableFuture<FollowResult> done, FollowNews news) {
-        open.add(done);
-        partition.toldHighWatermark(news.highWatermark());
-        long highWatermark = Math.max(published.get().highWatermark(), Math.min(news.highWatermark(), log.end()));
-        show(highWatermark, false);
-        beginAt(Math.min(news.logStart(), highWatermark));
+    void applyLeaderOffsets(CompletableFuture<FollowResult> done, LeaderOffsets news) {
+        pending.add(done);
+        partition.setLeaderHighWatermark(news.highWatermark());
+        long highWatermark = Math.max(published.get().highWatermark(), Math.min(news.highWatermark(), log.endOffset()));
+        publishView(highWatermark, false);
+        maybeRaiseLogStart(Math.min(news.logStartOffset(), highWatermark));
         whenConfirmed(done);
     }
 
-    private void beginAt(long start) {
+    private void maybeRaiseLogStart(long start) {
         LogSnapshot written = log.snapshot();
-        if (start > written.startOffset() && start > askedLogStart) {
-            askedLogStart = start;
+        if (start > written.startOffset() && start > requestedLogStart) {
+            requestedLogStart = start;
             environment.logStarts().raise(partition, written, start).whenComplete((raised, failure) -> {
                 if (failure != null) {
                     LOG.log(
@@ -215,31 +220,33 @@ final class FollowerRole implements Role {
                             partition,
                             Long.toString(start),
                             failure.getMessage());
-                    partition.owner().execute(partition, () -> partition.later(PAUSE, () -> beginAgainAt(start)));
+                    partition
+                            .owner()
+                            .execute(partition, () -> partition.schedule(RETRY_DELAY, () -> retryRaiseLogStart(start)));
                 }
             });
         }
     }
 
     /** The leader says once where its log begins, and somebody may wait until this one does, too. */
-    private void beginAgainAt(long start) {
-        if (partition.followerRole() == this && askedLogStart == start) {
-            askedLogStart = 0;
-            beginAt(start);
+    private void retryRaiseLogStart(long start) {
+        if (partition.followerRole() == this && requestedLogStart == start) {
+            requestedLogStart = 0;
+            maybeRaiseLogStart(start);
         }
     }
 
     /** Cuts the log where the leader's goes another way. */
     void truncate(CompletableFuture<FollowResult> done, EpochEnd diverging) {
-        open.add(done);
-        cut(
+        pending.add(done);
+        runTruncation(
                 done,
                 "cannot truncate the log",
                 current -> {
                     LogView view = current.view();
-                    long to = whereLogsPart(view, diverging);
+                    long to = divergenceOffset(view, diverging);
                     if (to < published.get().highWatermark()) {
-                        tellLoss(to);
+                        logDataLoss(to);
                     }
                     current.truncateTo(to);
                 },
@@ -248,21 +255,21 @@ final class FollowerRole implements Role {
     }
 
     /** What both have of the epoch, or of the largest one below it that this log has, is common to both. */
-    private static long whereLogsPart(LogView view, EpochEnd diverging) {
+    private static long divergenceOffset(LogView view, EpochEnd diverging) {
         EpochEnd own = view.epochEndOffset(diverging.epoch());
         long theirs = Math.max(0, diverging.endOffset());
         return own.endOffset() < 0 ? theirs : Math.min(theirs, own.endOffset());
     }
 
     /** Throws the log away and goes on where the leader's begins. */
-    void startOver(CompletableFuture<FollowResult> done, long logStart) {
-        open.add(done);
-        cut(
+    void truncateFullyAndStartAt(CompletableFuture<FollowResult> done, long logStart) {
+        pending.add(done);
+        runTruncation(
                 done,
                 "cannot start over at offset " + logStart,
                 current -> {
                     if (logStart < published.get().highWatermark()) {
-                        tellLoss(logStart);
+                        logDataLoss(logStart);
                     }
                     current.truncateFullyAndStartAt(logStart);
                 },
@@ -270,7 +277,7 @@ final class FollowerRole implements Role {
                 () -> {});
     }
 
-    private void tellLoss(long to) {
+    private void logDataLoss(long to) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "Partition {0} is cut to offset {1}, below its high watermark {2}, because node {3} leads it without these"
@@ -287,18 +294,18 @@ final class FollowerRole implements Role {
      * @param then runs if that is done and the role goes on
      * @param after runs in any case, last
      */
-    private void cut(
+    private void runTruncation(
             CompletableFuture<FollowResult> done,
             String what,
             ReplicaLog.Change change,
             Runnable then,
             Runnable after) {
-        partition.whenUntouched(() -> {
+        partition.runExclusively(() -> {
             try {
                 if (!done.isDone() && log.change(what, change)) {
-                    long end = log.end();
-                    askedLogStart = 0;
-                    show(Math.min(published.get().highWatermark(), end), true);
+                    long end = log.endOffset();
+                    requestedLogStart = 0;
+                    publishView(Math.min(published.get().highWatermark(), end), true);
                     then.run();
                 }
             } finally {
@@ -310,8 +317,8 @@ final class FollowerRole implements Role {
     @Override
     public void end(ErrorCode error, String why) {
         unconfirmed.clear();
-        List<CompletableFuture<FollowResult>> unanswered = List.copyOf(open);
-        open.clear();
-        unanswered.forEach(each -> each.complete(OVER));
+        List<CompletableFuture<FollowResult>> unanswered = List.copyOf(pending);
+        pending.clear();
+        unanswered.forEach(each -> each.complete(NOT_FOLLOWING));
     }
 }

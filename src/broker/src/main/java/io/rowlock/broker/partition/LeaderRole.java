@@ -1,11 +1,15 @@
 package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
 import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
 import io.rowlock.broker.partition.PartitionView.Status;
+import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.partition.isr.FollowerStates;
+import io.rowlock.broker.partition.isr.IsrState;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
@@ -21,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderRole implements Role {
 
     /** Whom the store would not have in sync is proposed again after so long. */
-    private static final Duration REST = Duration.ofSeconds(1);
+    private static final Duration INELIGIBLE_BACKOFF = Duration.ofSeconds(1);
 
     private static final String NO_LEASE = "the node's lease has run out, so that another may lead by now";
 
@@ -31,16 +35,16 @@ final class LeaderRole implements Role {
     private final PublishedView published;
     private final PendingAppends appends;
     private final int epoch;
-    private final long registration;
-    private final long epochStart;
-    private final InSyncSet inSync;
+    private final long brokerEpoch;
+    private final long epochStartOffset;
+    private final IsrState isr;
     private final FollowerStates followers;
-    private final AwaitedStarts awaitedStarts = new AwaitedStarts();
+    private final PendingDeleteRecords pendingDeletes = new PendingDeleteRecords();
     private PartitionInfo assignment;
     /** As the topic's settings have it now. */
-    private int minInSync;
+    private int minIsr;
     /** What the metadata has as this leader's promise, by which the store decides who may lead next. */
-    private int promisedMinInSync;
+    private int committedMinIsr;
 
     private boolean ended;
 
@@ -65,17 +69,17 @@ final class LeaderRole implements Role {
         this.published = published;
         this.appends = appends;
         this.epoch = info.leaderEpoch();
-        this.registration = registration;
-        this.epochStart = epochStart;
-        this.inSync = new InSyncSet(info.partitionEpoch(), info.inSyncReplicas());
+        this.brokerEpoch = registration;
+        this.epochStartOffset = epochStart;
+        this.isr = new IsrState(info.partitionEpoch(), info.inSyncReplicas());
         this.followers = new FollowerStates(partition.owner().nowNanos());
         this.assignment = info;
-        this.minInSync = minInSync(info, minInSyncReplicas);
-        this.promisedMinInSync = info.standby().minInSync();
+        this.minIsr = minIsr(info, minInSyncReplicas);
+        this.committedMinIsr = info.elr().minIsr();
     }
 
     /** More in-sync replicas than a partition has cannot be asked for, be it before it moves to other nodes or after. */
-    static int minInSync(PartitionInfo info, int wanted) {
+    static int minIsr(PartitionInfo info, int wanted) {
         int fewest =
                 Math.min(info.originalReplicas().size(), info.targetReplicas().size());
         return Math.min(wanted, fewest);
@@ -87,74 +91,74 @@ final class LeaderRole implements Role {
 
     /** Says that the replica leads. */
     void begin() {
-        showInSyncFollowers();
+        publishInSyncFollowers();
         published.publish(partition, view(log.snapshot(), published.get().highWatermark()));
-        propose(joining(), List.of());
-        moved();
+        proposeIsr(caughtUpFollowers(), List.of());
+        onLogAdvanced();
         log.syncIfDue(false);
     }
 
     /** Follows what the cluster agreed on under the same leader epoch. */
-    void follow(PartitionInfo info, int minInSyncReplicas) {
+    void updateAssignment(PartitionInfo info, int minInSyncReplicas) {
         assignment = info;
-        minInSync = minInSync(info, minInSyncReplicas);
-        learnedOfThisLeadership(info);
-        propose(joining(), List.of());
-        moved();
-        confirmStarts();
+        minIsr = minIsr(info, minInSyncReplicas);
+        updateIsr(info);
+        proposeIsr(caughtUpFollowers(), List.of());
+        onLogAdvanced();
+        completeDeleteRecords();
         log.syncIfDue(false);
     }
 
     /** Checks one batch and gives it its offsets; it is written by the next {@link #write}. Returns whether it waits for that. */
     boolean stage(PartitionAppend append) {
-        ErrorCode refusal = refusal(append);
+        ErrorCode refusal = checkAppendAllowed(append);
         if (refusal != ErrorCode.NONE) {
-            append.refuse(refusal, refusal == ErrorCode.NOT_LEADER_OR_FOLLOWER ? NO_LEASE : null);
+            append.reject(refusal, refusal == ErrorCode.NOT_LEADER_OR_FOLLOWER ? NO_LEASE : null);
             return false;
         }
         int bytes = append.records().readableBytes();
-        String noRoom = log.takeRoom(bytes);
+        String noRoom = log.reserveSpace(bytes);
         StageResult result =
-                noRoom == null ? log.stage(append.records(), epoch) : withoutRoom(append.records(), noRoom);
+                noRoom == null ? log.stage(append.records(), epoch) : findDuplicateOrReject(append.records(), noRoom);
         if (noRoom == null && !(result instanceof StageResult.Staged)) {
-            log.giveBackRoom(bytes);
+            log.releaseSpace(bytes);
         }
-        if (result instanceof StageResult.Rejected refused && isOfSequence(refused.error()) && !mayConfirmAlone()) {
-            append.refuse(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
+        if (result instanceof StageResult.Rejected refused && isSequenceError(refused.error()) && !mayConfirmAlone()) {
+            append.reject(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
             return false;
         }
         if (!append.accept(result)) {
             return false;
         }
         if (result instanceof StageResult.Staged given) {
-            partition.traffic().received(given.lastOffset() - given.baseOffset() + 1, bytes);
+            partition.traffic().recordIn(given.lastOffset() - given.baseOffset() + 1, bytes);
         }
         appends.staged(append);
         return true;
     }
 
-    private StageResult withoutRoom(ByteBuf batch, String why) {
+    private StageResult findDuplicateOrReject(ByteBuf batch, String why) {
         // What is there already needs none: only its answer was lost.
-        StageResult known = log.find(batch);
+        StageResult known = log.findDuplicate(batch);
         return known == null ? new StageResult.Rejected(ErrorCode.KAFKA_STORAGE_ERROR, why) : known;
     }
 
     /** What only a leader may say that has all which was acknowledged: a producer gives up upon it. */
-    private static boolean isOfSequence(ErrorCode error) {
+    private static boolean isSequenceError(ErrorCode error) {
         return error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode.UNKNOWN_PRODUCER_ID;
     }
 
-    private ErrorCode refusal(PartitionAppend append) {
-        boolean othersConfirm = append.needsAllReplicas() && !isAlone();
+    private ErrorCode checkAppendAllowed(PartitionAppend append) {
+        boolean othersConfirm = append.isAcksAll() && !isOnlyIsrMember();
         if (!othersConfirm && !mayConfirmAlone()) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        return append.needsAllReplicas() && !hasEnoughReplicas() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
+        return append.isAcksAll() && !hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
     /** Whether no other replica has to confirm anything. */
-    private boolean isAlone() {
-        return inSync.mayBeMembers().size() == 1;
+    private boolean isOnlyIsrMember() {
+        return isr.maximalIsr().size() == 1;
     }
 
     /**
@@ -163,7 +167,7 @@ final class LeaderRole implements Role {
      * replica has no other.
      */
     private boolean mayConfirmAlone() {
-        return isOnlyReplica() || environment.leaseHeld().test(registration);
+        return isOnlyReplica() || environment.leaseHeld().test(brokerEpoch);
     }
 
     boolean isOnlyReplica() {
@@ -171,65 +175,65 @@ final class LeaderRole implements Role {
     }
 
     /** Whether every replica has all that is confirmed. */
-    boolean isAllInSync() {
-        return inSync.confirmed().containsAll(assignment.replicas());
+    boolean isFullyReplicated() {
+        return isr.committedIsr().containsAll(assignment.replicas());
     }
 
-    private boolean hasEnoughReplicas() {
-        return inSync.confirmed().size() >= Math.max(minInSync, promisedMinInSync);
+    private boolean hasMinIsr() {
+        return isr.committedIsr().size() >= Math.max(minIsr, committedMinIsr);
     }
 
     /** Writes everything staged, and acknowledges what is confirmed by that alone. */
     void write() {
-        if (!appends.anyStaged()) {
+        if (!appends.hasStaged()) {
             return;
         }
         long before = published.get().leaderLog().endOffset();
         if (!log.write()) {
             return;
         }
-        followers.leaderMoved(before);
-        appends.written(log.snapshot().startOffset());
-        moved();
-        if (appends.anyMayExpire()) {
-            partition.owner().watch(partition);
+        followers.onLeaderAppend(before);
+        appends.onWritten(log.snapshot().startOffset());
+        onLogAdvanced();
+        if (appends.hasAcksAll()) {
+            partition.owner().watchForExpiry(partition);
         }
     }
 
     /** Publishes what is written and confirmed, and acknowledges what that covers. */
     @Override
-    public void moved() {
+    public void onLogAdvanced() {
         PartitionView before = published.get();
         LogSnapshot written = log.snapshot();
-        long confirmedHere = log.confirmedEnd();
+        long confirmedHere = log.confirmedEndOffset();
         boolean aloneCounts = mayConfirmAlone();
-        long highWatermark = highWatermark(before.highWatermark(), confirmedHere, aloneCounts);
+        long highWatermark = nextHighWatermark(before.highWatermark(), confirmedHere, aloneCounts);
         PartitionView next = view(written, highWatermark);
         if (highWatermark == before.highWatermark()) {
-            published.replace(partition, next);
+            published.publishToFollowers(partition, next);
         } else {
             published.publish(partition, next);
         }
         if (!aloneCounts) {
-            appends.refuseThoseForThisReplica(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
+            appends.rejectAcksOne(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
         }
-        appends.confirm(confirmedHere, highWatermark, written.startOffset(), hasEnoughReplicas());
-        if (!aloneCounts && isAlone()) {
-            appends.refuseThoseForAllReplicas(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
+        appends.acknowledge(confirmedHere, highWatermark, written.startOffset(), hasMinIsr());
+        if (!aloneCounts && isOnlyIsrMember()) {
+            appends.rejectAcksAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
         }
     }
 
     /**
      * What all have confirmed that may be in sync. It never goes back, and stands still with too few in-sync replicas (KIP-966).
      */
-    private long highWatermark(long current, long confirmedHere, boolean aloneCounts) {
-        if (!hasEnoughReplicas() || (isAlone() && !aloneCounts)) {
+    private long nextHighWatermark(long current, long confirmedHere, boolean aloneCounts) {
+        if (!hasMinIsr() || (isOnlyIsrMember() && !aloneCounts)) {
             return current;
         }
         long least = confirmedHere;
-        for (int member : inSync.mayBeMembers()) {
+        for (int member : isr.maximalIsr()) {
             if (member != environment.nodeId()) {
-                least = Math.min(least, followers.acked(member));
+                least = Math.min(least, followers.fetchOffset(member));
             }
         }
         return Math.max(current, least);
@@ -237,54 +241,56 @@ final class LeaderRole implements Role {
 
     private PartitionView view(LogSnapshot written, long highWatermark) {
         return new PartitionView(
-                Status.LEADING, environment.nodeId(), epoch, epochStart, written, highWatermark, highWatermark);
+                Status.LEADING, environment.nodeId(), epoch, epochStartOffset, written, highWatermark, highWatermark);
     }
 
-    /** See {@link Partition#followerFetched}. */
-    void followerFetched(FollowerSession session, FollowerFetch fetch, long nowNanos) {
+    /** See {@link Partition#onFollowerFetch}. */
+    void onFollowerFetch(FollowerSession session, FollowerFetch fetch, long nowNanos) {
         int replicaId = session.nodeId();
         long offset = fetch.offset();
-        long end = log.end();
+        long end = log.endOffset();
         // Also of one that the metadata here does not name a replica yet: it may have heard of that first, and says it
         // once.
         if (replicaId == environment.nodeId() || fetch.leaderEpoch() != epoch || offset > end) {
             return;
         }
-        long before = followers.acked(replicaId);
-        if (!followers.fetched(session, offset, end, nowNanos)) {
+        long before = followers.fetchOffset(replicaId);
+        if (!followers.onFetch(session, offset, end, nowNanos)) {
             return;
         }
-        if (followers.beginsAt(replicaId, fetch.logStart())) {
-            showInSyncFollowers();
-            confirmStarts();
+        if (followers.updateLogStart(replicaId, fetch.logStart())) {
+            publishInSyncFollowers();
+            completeDeleteRecords();
         }
-        if (!inSync.confirmed().contains(replicaId)) {
-            propose(joining(), List.of());
+        if (!isr.committedIsr().contains(replicaId)) {
+            proposeIsr(caughtUpFollowers(), List.of());
         }
         if (offset != before) {
-            moved();
+            onLogAdvanced();
         }
     }
 
-    /** See {@link Partition#followerLeft}. */
-    void followerLeft(FollowerSession session) {
-        followers.left(session, log.end());
+    /** See {@link Partition#onFollowerLeft}. */
+    void onFollowerLeft(FollowerSession session) {
+        followers.onSessionLeft(session, log.endOffset());
     }
 
     /** Removes from the in-sync replicas who fell behind for too long, and looks again at what had to wait for its time. */
-    void checkFollowers(long lagNanosMax) {
-        if (assignment.replicas().size() == 1 && isAlone()) {
+    void checkIsr(long lagNanosMax) {
+        if (assignment.replicas().size() == 1 && isOnlyIsrMember()) {
             return;
         }
         long now = partition.owner().nowNanos();
-        propose(joining(), followers.lagging(inSync.confirmed(), environment.nodeId(), log.end(), now, lagNanosMax));
-        if (assignment.isMoving() && inSync.confirmed().containsAll(assignment.targetReplicas())) {
+        proposeIsr(
+                caughtUpFollowers(),
+                followers.lagging(isr.committedIsr(), environment.nodeId(), log.endOffset(), now, lagNanosMax));
+        if (assignment.isReassigning() && isr.committedIsr().containsAll(assignment.targetReplicas())) {
             // Done as it seems, but not when the last of them joined: the store looks again.
-            submit(inSync.repeat());
+            submit(isr.proposeUnchanged());
         }
         // What the lease held back goes on with it.
-        moved();
-        confirmStarts();
+        onLogAdvanced();
+        completeDeleteRecords();
     }
 
     /**
@@ -292,123 +298,122 @@ final class LeaderRole implements Role {
      *
      * @param outcome whoever completes it himself waits no more
      */
-    void awaitStart(long offset, CompletableFuture<StartOutcome> outcome) {
+    void awaitLowWatermark(long offset, CompletableFuture<DeleteRecordsOutcome> outcome) {
         if (log.snapshot().startOffset() < offset) {
             // It was chosen for a log that was cut since, so under another leadership.
-            outcome.complete(StartOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            outcome.complete(DeleteRecordsOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER));
             return;
         }
-        awaitedStarts.add(offset, outcome);
-        confirmStarts();
+        pendingDeletes.add(offset, outcome);
+        completeDeleteRecords();
     }
 
     /** The start of a log counts under the same conditions as its high watermark: else a failover takes it back. */
-    private void confirmStarts() {
-        if (!awaitedStarts.isEmpty() && hasEnoughReplicas() && (!isAlone() || mayConfirmAlone())) {
+    private void completeDeleteRecords() {
+        if (!pendingDeletes.isEmpty() && hasMinIsr() && (!isOnlyIsrMember() || mayConfirmAlone())) {
             long own = log.snapshot().startOffset();
-            awaitedStarts.reached(followers.lowestStart(inSync.mayBeMembers(), environment.nodeId(), own));
+            pendingDeletes.completeUpTo(followers.lowWatermark(isr.maximalIsr(), environment.nodeId(), own));
         }
     }
 
-    private List<Integer> joining() {
-        long enough = Math.max(published.get().highWatermark(), epochStart);
-        List<Integer> joining = followers.thatHave(
+    private List<Integer> caughtUpFollowers() {
+        long enough = Math.max(published.get().highWatermark(), epochStartOffset);
+        List<Integer> joining = followers.caughtUpTo(
                 enough,
                 assignment.replicas(),
                 environment.nodeId(),
-                log.end(),
+                log.endOffset(),
                 partition.owner().nowNanos());
         joining.removeAll(assignment.offlineReplicas());
         return joining;
     }
 
-    private void propose(List<Integer> join, List<Integer> leave) {
+    private void proposeIsr(List<Integer> join, List<Integer> leave) {
         join.removeAll(leave);
-        InSyncSet.Proposal proposal = inSync.propose(join, leave);
-        submit(proposal == null && promisedMinInSync != minInSync ? inSync.repeat() : proposal);
+        IsrState.Proposal proposal = isr.propose(join, leave);
+        submit(proposal == null && committedMinIsr != minIsr ? isr.proposeUnchanged() : proposal);
     }
 
-    private void submit(InSyncSet.@Nullable Proposal proposal) {
+    private void submit(IsrState.@Nullable Proposal proposal) {
         if (proposal != null) {
-            List<InSyncChange.Member> members = proposal.members().stream()
-                    .map(node -> new InSyncChange.Member(
+            List<IsrChange.Member> members = proposal.members().stream()
+                    .map(node -> new IsrChange.Member(
                             node,
-                            inSync.confirmed().contains(node)
-                                    ? InSyncChange.Member.UNCHECKED
+                            isr.committedIsr().contains(node)
+                                    ? IsrChange.Member.UNCHECKED
                                     : followers.brokerEpoch(node)))
                     .toList();
             environment
-                    .inSyncChanges()
-                    .propose(
+                    .isrChanges()
+                    .submit(
                             partition,
-                            new InSyncChange(
-                                    partition.key().id(), epoch, proposal.partitionEpoch(), members, minInSync));
+                            new IsrChange(partition.key().id(), epoch, proposal.partitionEpoch(), members, minIsr));
         }
     }
 
-    /** See {@link Partition#inSyncAnswered}. */
-    void answered(InSyncChange change, InSyncResult result, boolean lostAnswers) {
+    /** See {@link Partition#onIsrChangeResult}. */
+    void onIsrChangeResult(IsrChange change, IsrChangeResult result, boolean lostAnswers) {
         if (change.leaderEpoch() != epoch) {
             return;
         }
-        PartitionInfo now = result instanceof InSyncResult.Altered altered ? altered.now() : null;
-        if (result instanceof InSyncResult.Refused refused) {
-            now = refused.now();
-            if (refused.reason() == InSyncResult.Reason.INELIGIBLE) {
-                restThoseAdded(change);
-                inSync.refused(change.partitionEpoch(), lostAnswers);
+        PartitionInfo now = result instanceof IsrChangeResult.Altered altered ? altered.partition() : null;
+        if (result instanceof IsrChangeResult.Rejected refused) {
+            now = refused.partition();
+            if (refused.reason() == IsrChangeResult.Reason.INELIGIBLE) {
+                backOffAddedReplicas(change);
+                isr.onRejected(change.partitionEpoch(), lostAnswers);
             }
         }
-        learned(now);
-        propose(joining(), List.of());
-        moved();
-        confirmStarts();
+        updateIsrIfCurrent(now);
+        proposeIsr(caughtUpFollowers(), List.of());
+        onLogAdvanced();
+        completeDeleteRecords();
     }
 
-    private void learned(@Nullable PartitionInfo now) {
+    private void updateIsrIfCurrent(@Nullable PartitionInfo now) {
         // Of another leadership the metadata tells.
         if (now != null && now.leader() == environment.nodeId() && now.leaderEpoch() == epoch) {
-            learnedOfThisLeadership(now);
+            updateIsr(now);
         }
     }
 
-    private void learnedOfThisLeadership(PartitionInfo now) {
-        int before = inSync.confirmed().size();
-        if (inSync.learned(now.partitionEpoch(), now.inSyncReplicas())) {
-            environment.figures().inSync(before, inSync.confirmed().size());
-            promisedMinInSync = now.standby().minInSync();
-            showInSyncFollowers();
+    private void updateIsr(PartitionInfo now) {
+        int before = isr.committedIsr().size();
+        if (isr.update(now.partitionEpoch(), now.inSyncReplicas())) {
+            environment.metrics().recordIsrChange(before, isr.committedIsr().size());
+            committedMinIsr = now.elr().minIsr();
+            publishInSyncFollowers();
         }
     }
 
-    private void showInSyncFollowers() {
-        published.showInSyncFollowers(followers.logStarts(inSync.confirmed()));
+    private void publishInSyncFollowers() {
+        published.setInSyncFollowers(followers.logStarts(isr.committedIsr()));
     }
 
-    private void restThoseAdded(InSyncChange change) {
-        long until = partition.owner().nowNanos() + REST.toNanos();
+    private void backOffAddedReplicas(IsrChange change) {
+        long until = partition.owner().nowNanos() + INELIGIBLE_BACKOFF.toNanos();
         change.members().stream()
-                .filter(member -> member.brokerEpoch() != InSyncChange.Member.UNCHECKED)
-                .forEach(member -> followers.rest(member.nodeId(), until));
+                .filter(member -> member.brokerEpoch() != IsrChange.Member.UNCHECKED)
+                .forEach(member -> followers.backOff(member.nodeId(), until));
         // A follower that has everything tells nothing new by itself.
-        partition.later(REST, () -> {
+        partition.schedule(INELIGIBLE_BACKOFF, () -> {
             if (!ended) {
-                propose(joining(), List.of());
+                proposeIsr(caughtUpFollowers(), List.of());
             }
         });
     }
 
     /** Another epoch of this node's follows, for which appends wait on. */
-    void handOver() {
+    void endForNextEpoch() {
         ended = true;
-        awaitedStarts.end(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        pendingDeletes.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Override
     public void end(ErrorCode error, String why) {
         ended = true;
-        published.showInSyncFollowers(Map.of());
-        appends.refuseAll(error, why);
-        awaitedStarts.end(error);
+        published.setInSyncFollowers(Map.of());
+        appends.rejectAll(error, why);
+        pendingDeletes.failAll(error);
     }
 }

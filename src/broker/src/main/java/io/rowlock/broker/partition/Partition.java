@@ -1,15 +1,21 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.ReplicaCondition;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
 import io.rowlock.broker.partition.PartitionView.Status;
-import io.rowlock.log.ActiveProducer;
+import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.metrics.TopicTraffic;
+import io.rowlock.broker.partition.storage.CompactionState;
+import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.CorruptLogException;
-import io.rowlock.log.LogDirectory.Checkpoint;
 import io.rowlock.log.PartitionLog;
+import io.rowlock.log.directory.LogDirectory.Checkpoint;
+import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.ports.DiskFullException;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
@@ -38,7 +44,7 @@ public final class Partition {
     private static final System.Logger LOG = System.getLogger(Partition.class.getName());
 
     /** A log that a full disk did not let be opened is not tried for so long. */
-    private static final Duration ROOM_PAUSE = Duration.ofSeconds(5);
+    private static final Duration REOPEN_DELAY = Duration.ofSeconds(5);
 
     private final PartitionKey key;
     private final TopicTraffic traffic;
@@ -53,14 +59,14 @@ public final class Partition {
     // Confined to the owner from here on.
     private final PendingAppends appends = new PendingAppends();
     private final ReplicaLog log;
-    private final PartitionCompaction compaction = new PartitionCompaction();
-    private final LogUpkeep upkeep;
+    private final CompactionState compaction = new CompactionState();
+    private final LogMaintenance maintenance;
     /** Null unless the log is open and the assignment known. */
     private @Nullable Role role;
 
     private @Nullable PartitionInfo assignment;
     /** Broker epoch of this node in the image that {@link #assignment} is from. */
-    private long registration;
+    private long brokerEpoch;
 
     /** Changes only where all that waits for a sync is looked at again. */
     private FlushPolicy flushPolicy;
@@ -68,7 +74,7 @@ public final class Partition {
     private boolean writeQueued;
     private boolean closing;
     /** It is offline, but for want of room alone. */
-    private boolean lacksRoom;
+    private boolean offlineForDiskSpace;
 
     Partition(
             PartitionKey key,
@@ -82,33 +88,33 @@ public final class Partition {
         this.owner = owner;
         this.followerLog = new FollowerLog(this, owner);
         this.settings = settings;
-        this.flushPolicy = flushPolicyInForce();
+        this.flushPolicy = effectiveFlushPolicy();
         this.log = new ReplicaLog(
                 key,
                 owner,
                 environment,
                 () -> flushPolicy,
                 task -> owner.execute(this, task),
-                new ReplicaLog.Replica() {
+                new ReplicaLog.Listener() {
                     @Override
-                    public void synced() {
-                        flushPolicy = flushPolicyInForce();
-                        moved();
+                    public void onSynced() {
+                        flushPolicy = effectiveFlushPolicy();
+                        onLogAdvanced();
                     }
 
                     @Override
-                    public void failed(String what, Throwable cause) {
+                    public void onFailure(String what, Throwable cause) {
                         fail(what, cause);
                     }
 
                     @Override
-                    public void ranOut() {
-                        appends.refuseStaged(ErrorCode.KAFKA_STORAGE_ERROR, "the disk of the node is full");
+                    public void onDiskFull() {
+                        appends.rejectStaged(ErrorCode.KAFKA_STORAGE_ERROR, "the disk of the node is full");
                     }
 
                     @Override
-                    public void tookBack() {
-                        follow();
+                    public void onRolledBack() {
+                        applyAssignment();
                         log.syncIfDue(false);
                     }
 
@@ -117,7 +123,7 @@ public final class Partition {
                         return appends.waiting();
                     }
                 });
-        this.upkeep = new LogUpkeep(this, owner, log, published, compaction);
+        this.maintenance = new LogMaintenance(this, owner, log, published, compaction);
     }
 
     public PartitionKey key() {
@@ -130,8 +136,8 @@ public final class Partition {
     }
 
     /** Those of all replicas on this node. Any thread. */
-    public ReplicaFigures figures() {
-        return environment.figures();
+    public ReplicaMetrics metrics() {
+        return environment.metrics();
     }
 
     /** The owner to hand appends to. */
@@ -178,7 +184,7 @@ public final class Partition {
         return now.status() == Status.FOLLOWING ? Math.max(0, leaderHighWatermark - now.endOffset()) : 0;
     }
 
-    void toldHighWatermark(long offset) {
+    void setLeaderHighWatermark(long offset) {
         leaderHighWatermark = offset;
     }
 
@@ -199,37 +205,37 @@ public final class Partition {
         return role instanceof FollowerRole follower && !closing ? follower : null;
     }
 
-    /** Takes account of a follower's fetch, see {@link PartitionOwner#followerFetched}. */
-    void followerFetched(FollowerSession session, FollowerFetch fetch, long nowNanos) {
+    /** Takes account of a follower's fetch, see {@link PartitionOwner#onFollowerFetch}. */
+    void onFollowerFetch(FollowerSession session, FollowerFetch fetch, long nowNanos) {
         owner.assertOwned();
         if (role instanceof LeaderRole leader && !closing) {
-            leader.followerFetched(session, fetch, nowNanos);
+            leader.onFollowerFetch(session, fetch, nowNanos);
         }
     }
 
-    /** A follower asks for nothing here any more, see {@link PartitionOwner#followerLeft}. */
-    void followerLeft(FollowerSession session) {
+    /** A follower asks for nothing here any more, see {@link PartitionOwner#onFollowerLeft}. */
+    void onFollowerLeft(FollowerSession session) {
         owner.assertOwned();
         if (role instanceof LeaderRole leader && !closing && log.log() != null) {
-            leader.followerLeft(session);
+            leader.onFollowerLeft(session);
         }
     }
 
     /** Has a leader look which followers have fallen behind for too long. */
-    void checkFollowers(Duration lagMax) {
+    void checkIsr(Duration lagMax) {
         owner.assertOwned();
         if (role instanceof LeaderRole leader && !closing && log.isUsable()) {
-            leader.checkFollowers(lagMax.toNanos());
+            leader.checkIsr(lagMax.toNanos());
         }
     }
 
-    /** See {@link LogStarts#deleteBefore}. */
-    void awaitStart(long offset, CompletableFuture<StartOutcome> outcome) {
+    /** See {@link LogStartOffsetManager#deleteRecords}. */
+    void awaitLowWatermark(long offset, CompletableFuture<DeleteRecordsOutcome> outcome) {
         owner.assertOwned();
         if (role instanceof LeaderRole leader && !closing) {
-            leader.awaitStart(offset, outcome);
+            leader.awaitLowWatermark(offset, outcome);
         } else {
-            outcome.complete(StartOutcome.failed(refusal()));
+            outcome.complete(DeleteRecordsOutcome.failed(notServingError()));
         }
     }
 
@@ -238,10 +244,10 @@ public final class Partition {
      *
      * @param lostAnswers whether it was asked before and nobody knows what became of that
      */
-    void inSyncAnswered(InSyncChange change, InSyncResult result, boolean lostAnswers) {
+    public void onIsrChangeResult(IsrChange change, IsrChangeResult result, boolean lostAnswers) {
         owner.assertOwned();
         if (role instanceof LeaderRole leader && !closing) {
-            leader.answered(change, result, lostAnswers);
+            leader.onIsrChangeResult(change, result, lostAnswers);
         }
     }
 
@@ -250,18 +256,18 @@ public final class Partition {
      *
      * @param highWatermark at least so far the log was confirmed when that was last noted, if it still has that
      */
-    void opened(PartitionLog opened, long highWatermark) {
+    void onLogOpened(PartitionLog opened, long highWatermark) {
         owner.assertOwned();
         if (view().status() == Status.OFFLINE) {
             LOG.log(System.Logger.Level.INFO, "Partition {0} is no longer offline: the disk has space for it", key);
         }
-        log.opened(opened);
+        log.attach(opened);
         long known = Math.max(
                 opened.view().logStartOffset(),
                 Math.min(highWatermark, opened.view().logEndOffset()));
-        published.replace(this, view().withHighWatermark(known));
-        follow();
-        reportIfUnknown();
+        published.publishToFollowers(this, view().withHighWatermark(known));
+        applyAssignment();
+        reportConditionIfChanged();
     }
 
     /**
@@ -269,27 +275,27 @@ public final class Partition {
      *
      * @param inRegistration broker epoch of this node in the same image
      */
-    void follow(PartitionInfo agreed, long inRegistration, PartitionSettings meaning) {
+    void applyAssignment(PartitionInfo agreed, long inRegistration, PartitionSettings meaning) {
         owner.assertOwned();
         // What is staged carries the epoch so far.
-        write();
+        writeAndSync();
         assignment = agreed;
-        registration = inRegistration;
+        brokerEpoch = inRegistration;
         settings = meaning;
-        follow();
-        reportIfUnknown();
+        applyAssignment();
+        reportConditionIfChanged();
     }
 
     /** Tells the cluster whether this replica can be served, where the metadata says something else. */
-    private void reportIfUnknown() {
+    private void reportConditionIfChanged() {
         boolean offline = view().status() == Status.OFFLINE;
         boolean knownOffline =
                 assignment != null && assignment.offlineReplicas().contains(environment.nodeId());
         if (offline != knownOffline && (offline || log.log() != null) && !closing) {
             report(
                     offline
-                            ? lacksRoom ? ReplicaCondition.WITHOUT_ROOM : ReplicaCondition.FAILED
-                            : ReplicaCondition.SERVED);
+                            ? offlineForDiskSpace ? ReplicaCondition.DISK_FULL : ReplicaCondition.FAILED
+                            : ReplicaCondition.ONLINE);
         }
     }
 
@@ -297,12 +303,12 @@ public final class Partition {
         environment.reports().report(key.id(), condition);
     }
 
-    private FlushPolicy flushPolicyInForce() {
-        return environment.unsyncedAcks().inForce(key.topicId(), settings.flushPolicy());
+    private FlushPolicy effectiveFlushPolicy() {
+        return environment.unsyncedAcks().effectivePolicy(key.topicId(), settings.flushPolicy());
     }
 
-    private void follow() {
-        flushPolicy = flushPolicyInForce();
+    private void applyAssignment() {
+        flushPolicy = effectiveFlushPolicy();
         PartitionInfo info = assignment;
         PartitionLog current = log.log();
         if (info == null || current == null || !log.isUsable() || closing) {
@@ -310,18 +316,18 @@ public final class Partition {
         }
         current.updateConfig(settings.log());
         if (info.leader() == environment.nodeId()) {
-            lead(info);
+            makeLeader(info);
         } else {
-            resign(info);
+            makeFollower(info);
         }
     }
 
-    private void lead(PartitionInfo info) {
+    private void makeLeader(PartitionInfo info) {
         if (role instanceof LeaderRole leader && leader.epoch() == info.leaderEpoch()) {
-            leader.follow(info, settings.minInSyncReplicas());
+            leader.updateAssignment(info, settings.minInSyncReplicas());
             return;
         }
-        long start = log.end();
+        long start = log.endOffset();
         if (!log.change(
                 "cannot record the start of leader epoch " + info.leaderEpoch(),
                 current -> current.assignEpochStart(info.leaderEpoch(), start))) {
@@ -330,15 +336,15 @@ public final class Partition {
         if (role instanceof FollowerRole follower) {
             follower.end(ErrorCode.NONE, "this replica leads");
         } else if (role instanceof LeaderRole leader) {
-            leader.handOver();
+            leader.endForNextEpoch();
         }
         LeaderRole next = new LeaderRole(
-                this, environment, log, published, appends, info, registration, settings.minInSyncReplicas(), start);
+                this, environment, log, published, appends, info, brokerEpoch, settings.minInSyncReplicas(), start);
         role = next;
         next.begin();
     }
 
-    private void resign(PartitionInfo info) {
+    private void makeFollower(PartitionInfo info) {
         if (role instanceof FollowerRole follower && follower.follows(info.leader(), info.leaderEpoch())) {
             return;
         }
@@ -350,17 +356,17 @@ public final class Partition {
         next.begin();
     }
 
-    private void moved() {
+    private void onLogAdvanced() {
         if (role != null && log.log() != null) {
-            role.moved();
+            role.onLogAdvanced();
         }
     }
 
-    /** Checks one batch and gives it its offsets; it is written by the next {@link #write}. */
+    /** Checks one batch and gives it its offsets; it is written by the next {@link #writeAndSync}. */
     void stage(PartitionAppend append) {
         owner.assertOwned();
         if (!(role instanceof LeaderRole leader) || closing || !log.isUsable()) {
-            append.refuse(refusal(), null);
+            append.reject(notServingError(), null);
             return;
         }
         if (leader.stage(append) && !writeQueued) {
@@ -369,8 +375,8 @@ public final class Partition {
         }
     }
 
-    private ErrorCode refusal() {
-        if (log.takingBack()) {
+    private ErrorCode notServingError() {
+        if (log.rollingBack()) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         ErrorCode error = view().status().error();
@@ -380,17 +386,17 @@ public final class Partition {
     /** What {@link PartitionOwner#writeSoon} asked for. */
     void writeQueued() {
         writeQueued = false;
-        write();
+        writeAndSync();
     }
 
     /** Writes everything staged, acknowledges what is confirmed by that alone, and has the rest synced. */
-    private void write() {
-        writeOnly();
+    private void writeAndSync() {
+        writeStaged();
         log.syncIfDue(false);
     }
 
     /** Writes everything staged, and leaves it to a later call to have it synced. */
-    void writeOnly() {
+    void writeStaged() {
         owner.assertOwned();
         if (role instanceof LeaderRole leader) {
             leader.write();
@@ -398,10 +404,10 @@ public final class Partition {
     }
 
     /** Ends the waiting of appends whose time is up; returns whether any wait on. */
-    boolean expire(long nowNanos) {
+    boolean expireAppends(long nowNanos) {
         boolean unreplicated = role instanceof LeaderRole leader && leader.isOnlyReplica();
         appends.expire(unreplicated ? nowNanos - SYNC_GRACE_NANOS : nowNanos);
-        return appends.anyMayExpire();
+        return appends.hasAcksAll();
     }
 
     /**
@@ -410,8 +416,8 @@ public final class Partition {
      */
     void whenWritten(Runnable task) {
         owner.assertOwned();
-        writeOnly();
-        if (log.takingBack()) {
+        writeStaged();
+        if (log.rollingBack()) {
             owner.execute(this, () -> whenWritten(task));
         } else {
             task.run();
@@ -422,14 +428,14 @@ public final class Partition {
      * Runs a task that takes away parts of the log, later, on the owner's own thread: with nothing staged, and neither a sync nor
      * a compaction under way.
      */
-    void whenUntouched(Runnable task) {
+    void runExclusively(Runnable task) {
         owner.execute(
                 this,
                 () -> compaction.pauseThen(() -> log.whenNotSyncing(() -> {
-                    writeOnly();
-                    if (log.takingBack()) {
+                    writeStaged();
+                    if (log.rollingBack()) {
                         compaction.resume();
-                        whenUntouched(task);
+                        runExclusively(task);
                         return;
                     }
                     try {
@@ -441,7 +447,7 @@ public final class Partition {
     }
 
     /** Runs a task of this partition on the owner after {@code delay}. */
-    void later(Duration delay, Runnable task) {
+    void schedule(Duration delay, Runnable task) {
         owner.schedule(delay, () -> owner.execute(this, task));
     }
 
@@ -458,12 +464,12 @@ public final class Partition {
     }
 
     /** What is done to the log beside what its role does. */
-    LogUpkeep upkeep() {
-        return upkeep;
+    public LogMaintenance maintenance() {
+        return maintenance;
     }
 
     /** Whether the log is being compacted. */
-    PartitionCompaction compaction() {
+    public CompactionState compaction() {
         return compaction;
     }
 
@@ -472,33 +478,33 @@ public final class Partition {
      * its horizon, {@code delete.retention.ms} ago, and the metadata here is not that old. A follower knows that of its metadata
      * only while the node's lease is held: without the store it goes on fetching, and does not hear who left.
      */
-    boolean isAllInSync() {
+    public boolean isFullyReplicated() {
         owner.assertOwned();
         if (role instanceof LeaderRole leader) {
-            return leader.isAllInSync();
+            return leader.isFullyReplicated();
         }
         PartitionInfo info = assignment;
         return info != null
                 && info.inSyncReplicas().containsAll(info.replicas())
-                && environment.leaseHeld().test(registration);
+                && environment.leaseHeld().test(brokerEpoch);
     }
 
     boolean isClosing() {
         return closing;
     }
 
-    boolean anyStaged() {
-        return appends.anyStaged();
+    boolean hasStagedAppends() {
+        return appends.hasStaged();
     }
 
     /**
      * Syncs the log with its indexes, so that a crash need not look at what is there now; {@code done} gets what the
      * directory may remember, or null if the log is not open or fails.
      */
-    void checkpoint(Consumer<@Nullable Checkpoint> done) {
+    public void checkpoint(Consumer<@Nullable Checkpoint> done) {
         owner.assertOwned();
         log.whenNotSyncing(() -> {
-            writeOnly();
+            writeStaged();
             PartitionLog current = log.log();
             if (current == null || !log.startCheckpoint()) {
                 done.accept(null);
@@ -513,12 +519,12 @@ public final class Partition {
     }
 
     /**
-     * The disk is too full for its log to be opened: the partition is offline until it is {@link #opened}. Says so once, however
+     * The disk is too full for its log to be opened: the partition is offline until it is {@link #onLogOpened}. Says so once, however
      * often that is tried.
      *
      * @param again tries it once more; called after a while, unless the partition has ended by then
      */
-    void lacksRoom(DiskFullException cause, Runnable again) {
+    void offlineForDiskSpace(DiskFullException cause, Runnable again) {
         owner.assertOwned();
         if (view().status() != Status.OFFLINE) {
             LOG.log(
@@ -528,18 +534,18 @@ public final class Partition {
                     key,
                     cause.getMessage());
             end(Status.OFFLINE, "the partition is offline on this node: its disk is full");
-            lacksRoom = true;
-            reportIfUnknown();
+            offlineForDiskSpace = true;
+            reportConditionIfChanged();
         }
-        later(ROOM_PAUSE, () -> {
-            if (!closing && !view().status().isOver()) {
+        schedule(REOPEN_DELAY, () -> {
+            if (!closing && !view().status().isTerminal()) {
                 again.run();
             }
         });
     }
 
     /** Takes the partition offline, loudly: the disk or its content cannot be trusted. */
-    void fail(String what, Throwable cause) {
+    public void fail(String what, Throwable cause) {
         owner.assertOwned();
         LOG.log(
                 System.Logger.Level.ERROR,
@@ -555,7 +561,7 @@ public final class Partition {
         if (broken != null) {
             whenUnused(() -> closeLog(broken, false));
         }
-        lacksRoom = false;
+        offlineForDiskSpace = false;
         if (!closing) {
             // Also where it is known to be offline: that may have been for want of room.
             report(ReplicaCondition.FAILED);
@@ -568,11 +574,11 @@ public final class Partition {
      */
     void close(Consumer<@Nullable Checkpoint> done) {
         owner.assertOwned();
-        write();
+        writeAndSync();
         closing = true;
         whenUnused(() -> {
             // On the pool, beside those of the other partitions: here they would come one after the other.
-            log.settle();
+            log.syncForClose();
             log.whenNotSyncing(() -> finishClose(done));
         });
     }
@@ -581,7 +587,7 @@ public final class Partition {
         PartitionLog current = log.log();
         Checkpoint checkpoint = null;
         if (current != null && closeLog(current, true)) {
-            moved();
+            onLogAdvanced();
             checkpoint = checkpointOf(current);
         }
         end(Status.CLOSED, "the node is stopping");
@@ -606,11 +612,11 @@ public final class Partition {
     }
 
     private @Nullable PartitionLog end(Status status, String why) {
-        PartitionLog last = log.takeAway();
+        PartitionLog last = log.detach();
         Role ended = role;
         role = null;
         if (ended == null) {
-            appends.refuseAll(status.error(), why);
+            appends.rejectAll(status.error(), why);
         } else {
             ended.end(status.error(), why);
         }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
 import java.util.function.Consumer;
@@ -25,9 +26,9 @@ public final class PartitionAppend {
     private long logAppendTime = -1;
     private boolean released;
     /** Null once it has run, and where nobody wants to know. */
-    private @Nullable Runnable whenLetGo;
+    private @Nullable Runnable onRecordsReleased;
     /** Null unless this one is timed. */
-    private @Nullable AppendTimes times;
+    private @Nullable AppendTimer timer;
 
     /**
      * Takes over the caller's reference to {@code records}, one validated batch.
@@ -46,7 +47,7 @@ public final class PartitionAppend {
 
     /** Has the time from now on measured; to be called before it is handed over. */
     public void measure() {
-        times = new AppendTimes(partition.owner(), partition.figures());
+        timer = new AppendTimer(partition.owner(), partition.metrics());
     }
 
     /**
@@ -54,22 +55,22 @@ public final class PartitionAppend {
      * or refused. That is before the append completes, which may have to wait for other replicas. To be called before it is
      * handed over.
      */
-    public void whenLetGo(Runnable action) {
-        whenLetGo = action;
+    public void onRecordsReleased(Runnable action) {
+        onRecordsReleased = action;
     }
 
     /** The log has written or refused the records. */
-    void letGo() {
-        Runnable action = whenLetGo;
+    void notifyRecordsReleased() {
+        Runnable action = onRecordsReleased;
         if (action != null) {
-            whenLetGo = null;
+            onRecordsReleased = null;
             action.run();
         }
     }
 
     @Nullable
-    AppendTimes times() {
-        return times;
+    AppendTimer timer() {
+        return timer;
     }
 
     public Partition partition() {
@@ -80,11 +81,11 @@ public final class PartitionAppend {
         return records;
     }
 
-    boolean needsAllReplicas() {
+    boolean isAcksAll() {
         return acks == ACKS_ALL;
     }
 
-    boolean needsNothing() {
+    boolean isAcksZero() {
         return acks == 0;
     }
 
@@ -92,14 +93,14 @@ public final class PartitionAppend {
         return lastOffset;
     }
 
-    boolean isLate(long nowNanos) {
+    boolean isExpired(long nowNanos) {
         return nowNanos - deadlineNanos >= 0;
     }
 
     /** Takes what the log decided; returns whether that waits for the log's next write. */
     boolean accept(StageResult result) {
         if (result instanceof StageResult.Rejected refusal) {
-            refuse(refusal.error(), refusal.message());
+            reject(refusal.error(), refusal.message());
             return false;
         }
         if (result instanceof StageResult.Staged given) {
@@ -125,16 +126,16 @@ public final class PartitionAppend {
     }
 
     void acknowledge(long logStartOffset) {
-        if (times != null) {
-            times.confirmedByAll();
+        if (timer != null) {
+            timer.onAcknowledged();
         }
         completion.accept(new AppendOutcome(ErrorCode.NONE, null, baseOffset, logAppendTime, logStartOffset));
     }
 
-    void refuse(ErrorCode error, @Nullable String message) {
-        times = null;
+    void reject(ErrorCode error, @Nullable String message) {
+        timer = null;
         releaseRecords();
-        letGo();
+        notifyRecordsReleased();
         completion.accept(new AppendOutcome(error, message, -1, -1, logStartOffsetWith(error)));
     }
 

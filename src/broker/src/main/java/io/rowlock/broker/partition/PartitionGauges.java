@@ -1,11 +1,12 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.PartitionView.Status;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class PartitionGauges {
         }
         int inSync = agreed.inSyncReplicas().size();
         underReplicated += inSync < agreed.originalReplicas().size() ? 1 : 0;
-        underMinIsr += inSync < LeaderRole.minInSync(agreed, settings.minInSyncReplicas()) ? 1 : 0;
+        underMinIsr += inSync < LeaderRole.minIsr(agreed, settings.minInSyncReplicas()) ? 1 : 0;
     }
 
     /** By topic. */

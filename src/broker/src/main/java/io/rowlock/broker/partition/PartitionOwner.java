@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
@@ -21,7 +22,7 @@ public final class PartitionOwner {
     private final OwnerExecutor executor;
     private final Clock clock;
     private final Scheduler scheduler;
-    private final Scheduler moments;
+    private final Scheduler shortScheduler;
     private List<Partition> toWrite = new ArrayList<>();
     private final Set<Partition> waiting = new LinkedHashSet<>();
 
@@ -30,7 +31,7 @@ public final class PartitionOwner {
         this.executor = executor;
         this.clock = clock;
         this.scheduler = scheduler;
-        this.moments = moments;
+        this.shortScheduler = moments;
     }
 
     /**
@@ -64,38 +65,38 @@ public final class PartitionOwner {
      * @param nowNanos when the request came, monotonic
      * @param host where the caller runs, see {@link OwnerExecutor#execute(Runnable, Executor)}
      */
-    public void followerFetched(FollowerSession session, List<FollowerFetch> fetched, long nowNanos, Executor host) {
+    public void onFollowerFetch(FollowerSession session, List<FollowerFetch> fetched, long nowNanos, Executor host) {
         executor.execute(
                 () -> {
                     for (FollowerFetch each : fetched) {
                         Partition partition = each.partition();
-                        guard(partition, () -> partition.followerFetched(session, each, nowNanos));
+                        guard(partition, () -> partition.onFollowerFetch(session, each, nowNanos));
                     }
                 },
                 host);
     }
 
     /** Hands over that a follower left partitions of this owner out of its session. Any thread; {@code host} is where it runs. */
-    public void followerLeft(FollowerSession session, List<Partition> left, Executor host) {
+    public void onFollowerLeft(FollowerSession session, List<Partition> left, Executor host) {
         executor.execute(
-                () -> left.forEach(partition -> guard(partition, () -> partition.followerLeft(session))), host);
+                () -> left.forEach(partition -> guard(partition, () -> partition.onFollowerLeft(session))), host);
     }
 
     /** Has each look which followers have fallen behind. Any thread. */
-    void checkFollowers(List<Partition> led, Duration lagMax) {
-        executor.execute(() -> led.forEach(partition -> guard(partition, () -> partition.checkFollowers(lagMax))));
+    public void checkIsr(List<Partition> led, Duration lagMax) {
+        executor.execute(() -> led.forEach(partition -> guard(partition, () -> partition.checkIsr(lagMax))));
     }
 
     private static void stage(PartitionAppend append) {
         try {
-            AppendTimes times = append.times();
+            AppendTimer times = append.timer();
             if (times != null) {
-                times.begun();
+                times.onDequeued();
             }
             append.partition().stage(append);
         } catch (RuntimeException | Error e) {
             append.partition().fail("a rule of the log was broken", e);
-            append.refuse(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
+            append.reject(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
         }
     }
 
@@ -105,12 +106,12 @@ public final class PartitionOwner {
     }
 
     /** Runs a task on the owner that does not block, perhaps on the caller's own thread. Any thread. */
-    void executeHere(Runnable task) {
+    void executeInline(Runnable task) {
         executor.execute(task, Runnable::run);
     }
 
     /** Runs what concerns {@code partition} on the owner; a defect that it meets takes that partition offline. Any thread. */
-    void execute(Partition partition, Runnable task) {
+    public void execute(Partition partition, Runnable task) {
         executor.execute(() -> guard(partition, task));
     }
 
@@ -157,8 +158,8 @@ public final class PartitionOwner {
         }
     }
 
-    /** Has {@link Partition#expire} called from time to time until nothing waits there. */
-    void watch(Partition partition) {
+    /** Has {@link Partition#expireAppends} called from time to time until nothing waits there. */
+    void watchForExpiry(Partition partition) {
         if (waiting.add(partition) && waiting.size() == 1) {
             expireLater();
         }
@@ -170,7 +171,7 @@ public final class PartitionOwner {
 
     private void expireAll() {
         long now = clock.monotonicNanos();
-        waiting.removeIf(partition -> !partition.expire(now));
+        waiting.removeIf(partition -> !partition.expireAppends(now));
         if (!waiting.isEmpty()) {
             expireLater();
         }
@@ -192,6 +193,6 @@ public final class PartitionOwner {
 
     /** As {@link #schedule}, for a task that does not block, after a few milliseconds at most. */
     void scheduleSoon(Duration delay, Runnable task) {
-        moments.schedule(delay, () -> executeHere(task));
+        shortScheduler.schedule(delay, () -> executeInline(task));
     }
 }

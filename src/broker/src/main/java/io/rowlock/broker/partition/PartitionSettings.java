@@ -1,9 +1,10 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.protocol.record.RecordBatchValidator;
-import io.rowlock.protocol.record.RecordsValidator;
+import io.rowlock.protocol.record.RecordContentValidator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PartitionSettings(
         RecordBatchValidator validator,
-        RecordsValidator records,
+        RecordContentValidator records,
         int minInSyncReplicas,
         FlushPolicy flushPolicy,
         LogConfig log,

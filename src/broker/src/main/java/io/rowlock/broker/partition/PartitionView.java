@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public record PartitionView(
         }
 
         /** Whether this object will never serve again: whoever holds it looks the partition up anew. */
-        public boolean isOver() {
+        public boolean isTerminal() {
             return this == CLOSED || this == DELETED;
         }
 

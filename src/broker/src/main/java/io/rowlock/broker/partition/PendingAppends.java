@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class PendingAppends {
 
     private final List<PartitionAppend> staged = new ArrayList<>();
-    private final AckQueue waitForThisReplica = new AckQueue();
-    private final AckQueue waitForAllReplicas = new AckQueue();
+    private final AckQueue acksOne = new AckQueue();
+    private final AckQueue acksAll = new AckQueue();
     /** The last one that is measured; null once this replica has confirmed it. */
     private @Nullable PartitionAppend measured;
 
@@ -18,23 +18,23 @@ final class PendingAppends {
         staged.add(append);
     }
 
-    boolean anyStaged() {
+    boolean hasStaged() {
         return !staged.isEmpty();
     }
 
     /** What was staged is written: it waits for its confirmation, or for none. */
-    void written(long logStartOffset) {
+    void onWritten(long logStartOffset) {
         for (PartitionAppend append : staged) {
-            append.letGo();
-            AppendTimes times = append.times();
+            append.notifyRecordsReleased();
+            AppendTimer times = append.timer();
             if (times != null) {
-                times.written();
+                times.onWritten();
                 measured = append;
             }
-            if (append.needsNothing()) {
+            if (append.isAcksZero()) {
                 append.acknowledge(logStartOffset);
             } else {
-                (append.needsAllReplicas() ? waitForAllReplicas : waitForThisReplica).add(append);
+                (append.isAcksAll() ? acksAll : acksOne).add(append);
             }
         }
         staged.clear();
@@ -45,57 +45,57 @@ final class PendingAppends {
      *
      * @param enoughReplicas whether as many are in sync as acks=all asks for; if not, who had to know is told, as Kafka does
      */
-    void confirm(long confirmedHere, long highWatermark, long logStartOffset, boolean enoughReplicas) {
+    void acknowledge(long confirmedHere, long highWatermark, long logStartOffset, boolean enoughReplicas) {
         if (measured != null && measured.lastOffset() < confirmedHere) {
-            AppendTimes times = measured.times();
+            AppendTimer times = measured.timer();
             if (times != null) {
-                times.confirmedHere();
+                times.onLocallyConfirmed();
             }
             measured = null;
         }
-        waitForThisReplica.confirm(confirmedHere, logStartOffset, ErrorCode.NONE);
-        waitForAllReplicas.confirm(
+        acksOne.completeUpTo(confirmedHere, logStartOffset, ErrorCode.NONE);
+        acksAll.completeUpTo(
                 highWatermark,
                 logStartOffset,
                 enoughReplicas ? ErrorCode.NONE : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     }
 
     /** Refuses what is written and waits for this replica alone. */
-    void refuseThoseForThisReplica(ErrorCode error, String message) {
-        waitForThisReplica.refuseAll(error, message);
+    void rejectAcksOne(ErrorCode error, String message) {
+        acksOne.rejectAll(error, message);
     }
 
     /** Refuses what is written and waits for all replicas. */
-    void refuseThoseForAllReplicas(ErrorCode error, String message) {
-        waitForAllReplicas.refuseAll(error, message);
+    void rejectAcksAll(ErrorCode error, String message) {
+        acksAll.rejectAll(error, message);
     }
 
     /** How many are written and wait for their confirmation. */
     int waiting() {
-        return waitForThisReplica.size() + waitForAllReplicas.size();
+        return acksOne.size() + acksAll.size();
     }
 
     /** Whether any wait that {@link #expire} may end. */
-    boolean anyMayExpire() {
-        return !waitForAllReplicas.isEmpty();
+    boolean hasAcksAll() {
+        return !acksAll.isEmpty();
     }
 
     /** Ends the waiting of those whose time is up. */
     void expire(long nowNanos) {
-        waitForAllReplicas.expire(nowNanos);
+        acksAll.expire(nowNanos);
     }
 
     /** Refuses what is not written; the rest waits on. */
-    void refuseStaged(ErrorCode error, @Nullable String message) {
+    void rejectStaged(ErrorCode error, @Nullable String message) {
         List<PartitionAppend> unwritten = List.copyOf(staged);
         staged.clear();
-        unwritten.forEach(append -> append.refuse(error, message));
+        unwritten.forEach(append -> append.reject(error, message));
     }
 
     /** Refuses all, written or not. */
-    void refuseAll(ErrorCode error, @Nullable String message) {
-        refuseStaged(error, message);
-        waitForThisReplica.refuseAll(error, message);
-        waitForAllReplicas.refuseAll(error, message);
+    void rejectAll(ErrorCode error, @Nullable String message) {
+        rejectStaged(error, message);
+        acksOne.rejectAll(error, message);
+        acksAll.rejectAll(error, message);
     }
 }

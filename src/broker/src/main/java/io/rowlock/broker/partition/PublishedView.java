@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class PublishedView {
         return inSyncFollowers;
     }
 
-    void showInSyncFollowers(Map<Integer, Long> logStarts) {
+    void setInSyncFollowers(Map<Integer, Long> logStarts) {
         inSyncFollowers = Map.copyOf(logStarts);
     }
 
@@ -45,27 +46,27 @@ final class PublishedView {
     /** Shows what anybody may wait for. */
     void publish(Partition partition, PartitionView next) {
         view = next;
-        tell(listeners, partition);
-        tell(writeListeners, partition);
+        notifyListeners(listeners, partition);
+        notifyListeners(writeListeners, partition);
     }
 
     /** Shows what no client waits for, but perhaps a replica. */
-    void replace(Partition partition, PartitionView next) {
+    void publishToFollowers(Partition partition, PartitionView next) {
         PartitionView before = view;
         view = next;
         if (before.endOffset() != next.endOffset()) {
-            tell(writeListeners, partition);
+            notifyListeners(writeListeners, partition);
         }
     }
 
-    private static void tell(List<PartitionListener> listeners, Partition partition) {
+    private static void notifyListeners(List<PartitionListener> listeners, Partition partition) {
         for (PartitionListener listener : listeners) {
             listener.changed(partition);
         }
     }
 
     /** Shows the log as it is now, if it is served. */
-    void showLog(PartitionLog log) {
+    void refreshSnapshot(PartitionLog log) {
         PartitionView before = view;
         if (before.snapshot() != null) {
             view = before.with(new LogSnapshot(log));

@@ -1,5 +1,9 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.isr.IsrChangeSender;
+import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.storage.DiskReserve;
+import io.rowlock.broker.partition.storage.UnsyncedAckGate;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 
@@ -11,10 +15,10 @@ import java.util.function.LongPredicate;
  * @param reserve what appends leave free of the disk
  * @param leaseHeld whether the node holds the lease of the registration with that broker epoch at this moment; any thread asks,
  *     and it does not block
- * @param inSyncChanges where leaders ask for other in-sync replicas
+ * @param isrChanges where leaders ask for other in-sync replicas
  * @param reports where replicas say whether they can be served
  * @param logStarts makes later log starts durable
- * @param figures count what replicas do
+ * @param metrics count what replicas do
  * @param unsyncedAcks says whether records may be acknowledged before they are synced
  */
 public record ReplicaEnvironment(
@@ -22,8 +26,8 @@ public record ReplicaEnvironment(
         Executor syncPool,
         DiskReserve reserve,
         LongPredicate leaseHeld,
-        InSyncProposals inSyncChanges,
-        ReplicaReports reports,
-        LogStarts logStarts,
-        ReplicaFigures figures,
-        UnsyncedAcks unsyncedAcks) {}
+        IsrChangeSender isrChanges,
+        ReplicaConditionListener reports,
+        LogStartOffsetManager logStarts,
+        ReplicaMetrics metrics,
+        UnsyncedAckGate unsyncedAcks) {}

@@ -1,6 +1,9 @@
 package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.LogFailedException;
 import io.rowlock.log.PartitionLog;
@@ -19,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaLog {
 
     /** Whose log it is. Called on the owner. */
-    interface Replica {
+    interface Listener {
 
         /** More is durable. */
-        void synced();
+        void onSynced();
 
         /** The log can be used no longer, because of its disk or a broken rule. */
-        void failed(String what, Throwable cause);
+        void onFailure(String what, Throwable cause);
 
-        /** A write met a full disk: nothing of it counts, and the log can only be read until {@link #tookBack}. */
-        void ranOut();
+        /** A write met a full disk: nothing of it counts, and the log can only be read until {@link #onRolledBack}. */
+        void onDiskFull();
 
-        void tookBack();
+        void onRolledBack();
 
         /** How many appends are written and wait for a sync. */
         int waitingAppends();
@@ -44,12 +47,12 @@ final class ReplicaLog {
     private final PartitionKey key;
     private final Supplier<FlushPolicy> policy;
     private final Executor onOwner;
-    private final Replica replica;
-    private final LogSyncs syncs;
-    private final AppendRoom room;
+    private final Listener listener;
+    private final LogSyncer syncer;
+    private final DiskReservation reservation;
     private @Nullable PartitionLog log;
     /** A write met a full disk and is not taken back yet. */
-    private boolean takingBack;
+    private boolean rollingBack;
 
     /**
      * @param policy in force at the moment
@@ -61,16 +64,16 @@ final class ReplicaLog {
             ReplicaEnvironment environment,
             Supplier<FlushPolicy> policy,
             Executor onOwner,
-            Replica replica) {
+            Listener replica) {
         this.key = key;
         this.policy = policy;
         this.onOwner = onOwner;
-        this.replica = replica;
-        this.room = new AppendRoom(environment.reserve(), owner);
-        this.syncs = new LogSyncs(owner, environment.syncPool(), environment.figures(), new LogSyncs.Syncing() {
+        this.listener = replica;
+        this.reservation = new DiskReservation(environment.reserve(), owner);
+        this.syncer = new LogSyncer(owner, environment.syncPool(), environment.metrics(), new LogSyncer.Listener() {
             @Override
-            public void synced(PartitionLog synced, @Nullable IOException failure) {
-                ReplicaLog.this.synced(synced, failure);
+            public void onSynced(PartitionLog synced, @Nullable IOException failure) {
+                ReplicaLog.this.onSynced(synced, failure);
             }
 
             @Override
@@ -85,7 +88,7 @@ final class ReplicaLog {
         });
     }
 
-    void opened(PartitionLog opened) {
+    void attach(PartitionLog opened) {
         log = opened;
     }
 
@@ -97,14 +100,14 @@ final class ReplicaLog {
 
     /** Whether it is open and can be changed. */
     boolean isUsable() {
-        return log != null && !takingBack;
+        return log != null && !rollingBack;
     }
 
-    boolean takingBack() {
-        return takingBack;
+    boolean rollingBack() {
+        return rollingBack;
     }
 
-    private PartitionLog open() {
+    private PartitionLog requireOpen() {
         PartitionLog current = log;
         if (current == null) {
             throw new IllegalStateException("the log of " + key + " is not open");
@@ -114,36 +117,36 @@ final class ReplicaLog {
 
     /** What is written, to read from on any thread. */
     LogSnapshot snapshot() {
-        return new LogSnapshot(open());
+        return new LogSnapshot(requireOpen());
     }
 
     /** The offset after the last that is written. */
-    long end() {
-        return open().view().logEndOffset();
+    long endOffset() {
+        return requireOpen().view().logEndOffset();
     }
 
     /** Up to where this replica has confirmed what is written. */
-    long confirmedEnd() {
-        return policy.get().beforeAcknowledging() ? open().durableEndOffset() : end();
+    long confirmedEndOffset() {
+        return policy.get().syncBeforeAck() ? requireOpen().durableEndOffset() : endOffset();
     }
 
     /** Takes room on the disk for {@code bytes} to be written; if there is none, returns what to tell who sent them. */
     @Nullable
-    String takeRoom(int bytes) {
-        return room.take(bytes);
+    String reserveSpace(int bytes) {
+        return reservation.reserve(bytes);
     }
 
     /** Nothing will be written of so much that was taken. */
-    void giveBackRoom(int bytes) {
-        room.giveBack(bytes);
+    void releaseSpace(int bytes) {
+        reservation.release(bytes);
     }
 
-    /** See {@link PartitionLog#find}; where that fails, nothing is found. */
-    StageResult.@Nullable Duplicate find(ByteBuf batch) {
+    /** See {@link PartitionLog#findDuplicate}; where that fails, nothing is found. */
+    StageResult.@Nullable Duplicate findDuplicate(ByteBuf batch) {
         try {
-            return open().find(batch);
+            return requireOpen().findDuplicate(batch);
         } catch (IOException e) {
-            replica.failed("cannot append", e);
+            listener.onFailure("cannot append", e);
             return null;
         }
     }
@@ -151,9 +154,9 @@ final class ReplicaLog {
     /** See {@link PartitionLog#stage}; where that fails, the batch is refused. */
     StageResult stage(ByteBuf batch, int leaderEpoch) {
         try {
-            return open().stage(batch, leaderEpoch, AppendOrigin.CLIENT);
+            return requireOpen().stage(batch, leaderEpoch, AppendOrigin.CLIENT);
         } catch (IOException e) {
-            replica.failed("cannot append", e);
+            listener.onFailure("cannot append", e);
             return new StageResult.Rejected(ErrorCode.KAFKA_STORAGE_ERROR, "the log is offline");
         }
     }
@@ -162,7 +165,7 @@ final class ReplicaLog {
     boolean write() {
         boolean written = change("cannot write", PartitionLog::write);
         if (written) {
-            room.settle();
+            reservation.releaseAll();
         }
         return written;
     }
@@ -171,7 +174,7 @@ final class ReplicaLog {
     boolean appendAsFollower(ByteBuf records) {
         boolean written = change("cannot write", current -> current.appendAsFollower(records));
         if (written) {
-            room.settle();
+            reservation.releaseAll();
         }
         return written;
     }
@@ -184,7 +187,7 @@ final class ReplicaLog {
      */
     boolean change(String what, Change change) {
         PartitionLog current = log;
-        if (current == null || takingBack) {
+        if (current == null || rollingBack) {
             return false;
         }
         try {
@@ -192,77 +195,77 @@ final class ReplicaLog {
             return true;
         } catch (LogFailedException e) {
             if (e.outOfSpace()) {
-                ranOut(current);
+                onDiskFull(current);
             } else {
-                replica.failed(what, e);
+                listener.onFailure(what, e);
             }
         } catch (IOException | RuntimeException e) {
-            replica.failed(what, e);
+            listener.onFailure(what, e);
         }
         return false;
     }
 
     /** Nothing of what was written last counts, everything before it is served on, and appends are tried again later. */
-    private void ranOut(PartitionLog current) {
-        takingBack = true;
-        room.settle();
-        room.ranOut(key);
-        replica.ranOut();
+    private void onDiskFull(PartitionLog current) {
+        rollingBack = true;
+        reservation.releaseAll();
+        reservation.onDiskFull(key);
+        listener.onDiskFull();
         // This cuts and reads files, which is not for whoever happens to run the owner now.
-        onOwner.execute(() -> takeBack(current));
+        onOwner.execute(() -> rollBack(current));
     }
 
-    private void takeBack(PartitionLog from) {
+    private void rollBack(PartitionLog from) {
         if (log != from) {
             return;
         }
         try {
-            from.takeBackFailedWrite();
+            from.rollBackFailedWrite();
         } catch (IOException | RuntimeException e) {
-            replica.failed("cannot take back a write that met a full disk", e);
+            listener.onFailure("cannot take back a write that met a full disk", e);
             return;
         }
-        takingBack = false;
-        replica.tookBack();
+        rollingBack = false;
+        listener.onRolledBack();
     }
 
     /** Starts a sync if it is time for one. */
     void syncIfDue(boolean timeIsUp) {
         PartitionLog current = log;
-        if (current == null || takingBack) {
+        if (current == null || rollingBack) {
             return;
         }
         try {
-            syncs.startIfDue(current, policy.get(), timeIsUp);
+            syncer.startIfDue(current, policy.get(), timeIsUp);
         } catch (IOException e) {
-            replica.failed("cannot sync", e);
+            listener.onFailure("cannot sync", e);
         }
     }
 
-    private void synced(PartitionLog synced, @Nullable IOException failure) {
+    private void onSynced(PartitionLog synced, @Nullable IOException failure) {
         if (log != synced) {
             return;
         }
         if (failure == null) {
-            replica.synced();
+            listener.onSynced();
         } else {
-            replica.failed("cannot sync: what the disk holds is unknown, and a second try could not tell", failure);
+            listener.onFailure("cannot sync: what the disk holds is unknown, and a second try could not tell", failure);
         }
     }
 
     /** Runs {@code task} when no sync is under way. */
     void whenNotSyncing(Runnable task) {
-        syncs.whenIdle(task);
+        syncer.whenIdle(task);
     }
 
     /** Starts a sync of everything, with the indexes; none may be under way. Returns whether there is one now. */
     boolean startCheckpoint() {
-        PartitionLog current = takingBack ? null : log;
+        PartitionLog current = rollingBack ? null : log;
         SyncRequest request = current == null ? null : captureCheckpoint(current);
         if (current == null || request == null) {
             return false;
         }
-        syncs.start(current, request);
+        syncer.start(current, request);
         return true;
     }
 
@@ -270,26 +273,26 @@ final class ReplicaLog {
         try {
             return current.captureCheckpoint();
         } catch (IOException | RuntimeException e) {
-            replica.failed("cannot sync", e);
+            listener.onFailure("cannot sync", e);
             return null;
         }
     }
 
     /** Starts a sync of what a clean close needs to find on disk, on the pool; none may be under way. */
-    void settle() {
+    void syncForClose() {
         PartitionLog current = log;
-        if (current != null && !takingBack && !current.isSettled()) {
+        if (current != null && !rollingBack && !current.isFullySynced()) {
             startCheckpoint();
         }
     }
 
     /** It is served no longer; returns it to be closed, null if it was not open. */
     @Nullable
-    PartitionLog takeAway() {
+    PartitionLog detach() {
         PartitionLog last = log;
         log = null;
-        takingBack = false;
-        room.settle();
+        rollingBack = false;
+        reservation.releaseAll();
         return last;
     }
 }

@@ -6,7 +6,7 @@ import io.rowlock.protocol.ErrorCode;
 sealed interface Role permits LeaderRole, FollowerRole {
 
     /** The log, or what of it this replica has confirmed, has moved: show it, and answer whoever waited for that. */
-    void moved();
+    void onLogAdvanced();
 
     /** The role is over; {@code why} is for whoever waits. */
     void end(ErrorCode error, String why);

@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param responseMaxBytes of records from one leader that are in memory and not confirmed by their partitions, and of one answer
  *     ({@code replica.fetch.response.max.bytes})
  * @param backoff the longest pause before something that failed is tried again ({@code replica.fetch.backoff.ms})
- * @param answerLimit for one answer and for setting up a connection ({@code replica.socket.timeout.ms})
+ * @param requestTimeout for one answer and for setting up a connection ({@code replica.socket.timeout.ms})
  */
 public record FetcherLimits(
         int minBytes,
@@ -21,20 +21,20 @@ public record FetcherLimits(
         int partitionMaxBytes,
         int responseMaxBytes,
         Duration backoff,
-        Duration answerLimit) {
+        Duration requestTimeout) {
 
     /** What an answer holds beside records, with much to spare. */
     private static final int FRAME_BYTES = 16 << 20;
     /** Other nodes may take longer requests, and so have longer batches, than this one. */
-    private static final int ANSWER_BYTES_MIN = 256 << 20;
+    private static final int RESPONSE_BYTES_MIN = 256 << 20;
 
     /**
      * The longest answer that a leader may give under these settings: as many records as are asked for at once, or one batch that is
      * longer, which is as long as the request that brought it at most.
      */
-    public static int answerBytesMax(BrokerSettings settings) {
+    public static int responseBytesMax(BrokerSettings settings) {
         long records = Math.max(settings.replication().fetchResponseMaxBytes(), settings.socketRequestMaxBytes());
-        return (int) Math.min(ConnectionLimits.FRAME_BYTES_LIMIT, Math.max(ANSWER_BYTES_MIN, records + FRAME_BYTES));
+        return (int) Math.min(ConnectionLimits.FRAME_BYTES_LIMIT, Math.max(RESPONSE_BYTES_MIN, records + FRAME_BYTES));
     }
 
     /** As the node's settings have them, but that no answer becomes longer than a frame can be. */

@@ -1,9 +1,9 @@
 package io.rowlock.broker.replication;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.partition.FetchPosition;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.fetch.FetchPosition;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
@@ -37,64 +37,64 @@ import org.jspecify.annotations.Nullable;
 final class FetcherSession {
 
     /** How long something to acknowledge waits for company. */
-    static final long GATHERING_NANOS = 1_000_000;
+    static final long LINGER_NANOS = 1_000_000;
 
     /** One waits for news and one acknowledges. */
     static final int IN_FLIGHT_MAX = 2;
 
     /** Half a megabyte, which a connection takes without holding up the next request: the rest is named there. */
-    static final int NAMED_MAX = 10_000;
+    static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
     private static final int NO_SESSION = 0;
     private static final int EPOCH_OF_NEW_SESSION = 0;
     private static final long NEVER = Long.MAX_VALUE;
 
     /** When to send the next request. */
-    sealed interface Turn {
-        record Now() implements Turn {}
+    sealed interface SendTime {
+        record Now() implements SendTime {}
 
         /** Not before then, in monotonic nanoseconds. */
-        record At(long nanos) implements Turn {}
+        record At(long nanos) implements SendTime {}
 
         /** Not before something happens. */
-        record Wait() implements Turn {}
+        record Wait() implements SendTime {}
     }
 
     /** What became of a request. */
     sealed interface Outcome {
         /** In the order of the answer. */
-        record News(List<LeaderNews> news) implements Outcome {}
+        record Results(List<FetchPartitionResult> results) implements Outcome {}
 
         /** The leader knows the session no more; the next request begins another one. */
-        record SessionOver() implements Outcome {}
+        record SessionLost() implements Outcome {}
 
         /** The leader does not serve this node, at least for now; the next request begins another session. */
-        record Refused(ErrorCode error) implements Outcome {}
+        record Rejected(ErrorCode error) implements Outcome {}
     }
 
-    private static final class Followed {
+    private static final class PartitionState {
         final PartitionId id;
-        FetchPosition at;
+        FetchPosition position;
         /** Whether the leader has it in its session. */
         boolean inSession;
         /** Whether the leader leaves it alone, because it told something that has to be dealt with. */
-        boolean rests;
+        boolean paused;
         /** The number of the first request that named it, and of the last. */
-        long firstNamed = NEVER;
+        long firstRequest = NEVER;
 
-        long lastNamed = NEVER;
+        long lastRequest = NEVER;
 
-        Followed(PartitionId id, FetchPosition at) {
+        PartitionState(PartitionId id, FetchPosition at) {
             this.id = id;
-            this.at = at;
+            this.position = at;
         }
     }
 
     private record Sent(long number, boolean full) {}
 
     private final FetcherLimits limits;
-    private final Map<PartitionId, Followed> followed = new LinkedHashMap<>();
-    private final Set<Followed> toName = new LinkedHashSet<>();
+    private final Map<PartitionId, PartitionState> followed = new LinkedHashMap<>();
+    private final Set<PartitionState> toSend = new LinkedHashSet<>();
     private final Set<PartitionId> toForget = new LinkedHashSet<>();
     private final Deque<Sent> inFlight = new ArrayDeque<>();
 
@@ -103,12 +103,12 @@ final class FetcherSession {
     /** For the leader to end when the next one begins. */
     private int formerSessionId = NO_SESSION;
     /** The leader has no room for a session: everything is named every time. */
-    private boolean refusedSession;
+    private boolean sessionRejected;
 
     private long lastNumber;
-    private int resting;
-    private int unsettled;
-    private long unsettledBytes;
+    private int pausedCount;
+    private int processingCount;
+    private long processingBytes;
     private long readySinceNanos = NEVER;
 
     FetcherSession(FetcherLimits limits) {
@@ -118,102 +118,102 @@ final class FetcherSession {
     /** Has a partition fetched from there on, also one that is followed already. */
     void follow(PartitionId id, FetchPosition at, long nowNanos) {
         unfollow(id, nowNanos);
-        Followed fresh = new Followed(id, at);
+        PartitionState fresh = new PartitionState(id, at);
         fresh.inSession = toForget.remove(id);
         followed.put(id, fresh);
-        toName.add(fresh);
-        ready(nowNanos);
+        toSend.add(fresh);
+        markReady(nowNanos);
     }
 
     /** What an answer told was dealt with: go on from there. Does nothing for a partition that is not followed any more. */
-    void moved(PartitionId id, FetchPosition at, long nowNanos) {
-        Followed partition = followed.get(id);
+    void resumeAt(PartitionId id, FetchPosition at, long nowNanos) {
+        PartitionState partition = followed.get(id);
         if (partition == null) {
             return;
         }
-        partition.at = at;
-        stir(partition);
-        toName.add(partition);
-        ready(nowNanos);
+        partition.position = at;
+        unpause(partition);
+        toSend.add(partition);
+        markReady(nowNanos);
     }
 
     /**
      * The partition's log begins elsewhere now, which the leader has to know. Does nothing for one that is not followed, nor for
      * one that is named anyway once what was told of it is dealt with.
      */
-    void beginsAt(PartitionId id, long logStart, long nowNanos) {
-        Followed partition = followed.get(id);
-        if (partition != null && !partition.rests && partition.at.logStartOffset() != logStart) {
-            partition.at = partition.at.beginningAt(logStart);
-            toName.add(partition);
-            ready(nowNanos);
+    void updateLogStart(PartitionId id, long logStart, long nowNanos) {
+        PartitionState partition = followed.get(id);
+        if (partition != null && !partition.paused && partition.position.logStartOffset() != logStart) {
+            partition.position = partition.position.withLogStartOffset(logStart);
+            toSend.add(partition);
+            markReady(nowNanos);
         }
     }
 
     void unfollow(PartitionId id, long nowNanos) {
-        Followed gone = followed.remove(id);
+        PartitionState gone = followed.remove(id);
         if (gone == null) {
             return;
         }
-        stir(gone);
-        toName.remove(gone);
+        unpause(gone);
+        toSend.remove(gone);
         if (gone.inSession) {
             toForget.add(id);
-            ready(nowNanos);
+            markReady(nowNanos);
         }
     }
 
-    /** What {@link LeaderNews} told was dealt with, or never will be; once for each but {@link LeaderNews.Progress}. */
-    void settled(int bytes) {
-        unsettled--;
-        unsettledBytes -= bytes;
+    /** What {@link FetchPartitionResult} told was dealt with, or never will be; once for each but {@link FetchPartitionResult.Progress}. */
+    void onProcessed(int bytes) {
+        processingCount--;
+        processingBytes -= bytes;
     }
 
     /** The connection is gone, and the session and all that was asked with it. */
-    void lost(long nowNanos) {
+    void onDisconnect(long nowNanos) {
         inFlight.clear();
         endSession();
         formerSessionId = NO_SESSION;
-        ready(nowNanos);
+        markReady(nowNanos);
     }
 
     boolean isEmpty() {
         return followed.isEmpty();
     }
 
-    /** When to send {@link #next}. */
-    Turn turn(long nowNanos) {
+    /** When to send {@link #nextRequest}. */
+    SendTime nextSendTime(long nowNanos) {
         boolean starting = sessionId == NO_SESSION && !inFlight.isEmpty();
         if (starting || inFlight.size() >= IN_FLIGHT_MAX || followed.isEmpty()) {
-            return new Turn.Wait();
+            return new SendTime.Wait();
         }
-        boolean news = !toName.isEmpty() || !toForget.isEmpty();
-        boolean polls = inFlight.isEmpty() && followed.size() > resting && room() > 0;
+        boolean news = !toSend.isEmpty() || !toForget.isEmpty();
+        boolean polls = inFlight.isEmpty() && followed.size() > pausedCount && availableBytes() > 0;
         if (!news && !polls) {
-            return new Turn.Wait();
+            return new SendTime.Wait();
         }
-        long due = readySinceNanos == NEVER ? nowNanos : readySinceNanos + GATHERING_NANOS;
-        return unsettled == 0 || due - nowNanos <= 0 ? new Turn.Now() : new Turn.At(due);
+        long due = readySinceNanos == NEVER ? nowNanos : readySinceNanos + LINGER_NANOS;
+        return processingCount == 0 || due - nowNanos <= 0 ? new SendTime.Now() : new SendTime.At(due);
     }
 
-    private int room() {
-        return (int) Math.max(0, limits.responseMaxBytes() - unsettledBytes);
+    private int availableBytes() {
+        return (int) Math.max(0, limits.responseMaxBytes() - processingBytes);
     }
 
     /** The next request; whoever calls this sends it. Who fetches is for the caller to add. */
-    FetchRequest next() {
+    FetchRequest nextRequest() {
         boolean full = sessionId == NO_SESSION;
         long number = ++lastNumber;
-        int room = room();
+        int room = availableBytes();
         FetchRequest request = new FetchRequest()
                 .setSessionId(full ? formerSessionId : sessionId)
                 .setSessionEpoch(sessionEpoch)
                 .setMaxBytes(room)
-                .setTopics(named(full, number));
+                .setTopics(topicsToSend(full, number));
         // A session is of no use before its id is known, so its start is answered at once. Without room for records
         // there is
         // nothing to wait for either.
-        boolean waits = room > 0 && (!full || refusedSession);
+        boolean waits = room > 0 && (!full || sessionRejected);
         request.setMaxWaitMs(waits ? (int) limits.maxWait().toMillis() : 0).setMinBytes(waits ? limits.minBytes() : 0);
         if (full) {
             toForget.clear();
@@ -226,29 +226,29 @@ final class FetcherSession {
         return request;
     }
 
-    private List<FetchTopic> named(boolean full, long number) {
+    private List<FetchTopic> topicsToSend(boolean full, long number) {
         if (full) {
-            followed.values().stream().filter(each -> !each.rests).forEach(toName::add);
+            followed.values().stream().filter(each -> !each.paused).forEach(toSend::add);
         }
         Map<UUID, FetchTopic> topics = new LinkedHashMap<>();
-        Iterator<Followed> candidates = toName.iterator();
-        for (int count = 0; count < NAMED_MAX && candidates.hasNext(); count++) {
-            Followed partition = candidates.next();
+        Iterator<PartitionState> candidates = toSend.iterator();
+        for (int count = 0; count < PARTITIONS_PER_REQUEST_MAX && candidates.hasNext(); count++) {
+            PartitionState partition = candidates.next();
             candidates.remove();
             partition.inSession = true;
-            partition.firstNamed = Math.min(partition.firstNamed, number);
-            partition.lastNamed = number;
+            partition.firstRequest = Math.min(partition.firstRequest, number);
+            partition.lastRequest = number;
             topics.computeIfAbsent(
                             partition.id.topicId(),
                             id -> new FetchTopic().setTopicId(id).setPartitions(new ArrayList<>()))
                     .partitions()
-                    .add(asked(partition));
+                    .add(toFetchPartition(partition));
         }
         return List.copyOf(topics.values());
     }
 
-    private FetchPartition asked(Followed partition) {
-        FetchPosition at = partition.at;
+    private FetchPartition toFetchPartition(PartitionState partition) {
+        FetchPosition at = partition.position;
         return new FetchPartition()
                 .setPartition(partition.id.index())
                 .setCurrentLeaderEpoch(at.leaderEpoch())
@@ -272,19 +272,20 @@ final class FetcherSession {
     }
 
     /** Takes the answer to the oldest request in flight. */
-    Outcome answered(FetchResponse response, long nowNanos) {
+    Outcome onResponse(FetchResponse response, long nowNanos) {
         Sent sent = inFlight.remove();
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             endSession();
-            ready(nowNanos);
-            return isOfSession(error) ? new Outcome.SessionOver() : new Outcome.Refused(error);
+            markReady(nowNanos);
+            return isSessionError(error) ? new Outcome.SessionLost() : new Outcome.Rejected(error);
         }
-        boolean over = takeSession(sent, response.sessionId());
-        List<LeaderNews> news = new ArrayList<>();
+        boolean over = updateSession(sent, response.sessionId());
+        List<FetchPartitionResult> news = new ArrayList<>();
         for (FetchableTopicResponse topic : response.responses()) {
             for (PartitionData data : topic.partitions()) {
-                LeaderNews told = told(new PartitionId(topic.topicId(), data.partitionIndex()), data, sent.number());
+                FetchPartitionResult told =
+                        handlePartition(new PartitionId(topic.topicId(), data.partitionIndex()), data, sent.number());
                 if (told != null) {
                     news.add(told);
                 }
@@ -293,24 +294,24 @@ final class FetcherSession {
         if (over) {
             endSession();
         }
-        ready(nowNanos);
-        return new Outcome.News(news);
+        markReady(nowNanos);
+        return new Outcome.Results(news);
     }
 
-    private static boolean isOfSession(ErrorCode error) {
+    private static boolean isSessionError(ErrorCode error) {
         return error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND
                 || error == ErrorCode.INVALID_FETCH_SESSION_EPOCH
                 || error == ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
     }
 
     /** Returns whether there is no session any more. */
-    private boolean takeSession(Sent sent, int id) {
+    private boolean updateSession(Sent sent, int id) {
         if (sent.full()) {
-            refusedSession = id == NO_SESSION;
+            sessionRejected = id == NO_SESSION;
             formerSessionId = NO_SESSION;
             sessionId = id;
             sessionEpoch = id == NO_SESSION ? EPOCH_OF_NEW_SESSION : 1;
-            return refusedSession;
+            return sessionRejected;
         }
         return id != sessionId;
     }
@@ -325,18 +326,19 @@ final class FetcherSession {
         followed.values().forEach(each -> each.inSession = false);
     }
 
-    private @Nullable LeaderNews told(PartitionId id, PartitionData data, long number) {
+    private @Nullable FetchPartitionResult handlePartition(PartitionId id, PartitionData data, long number) {
         ByteBuf records = data.records() instanceof BufferRecords some ? some.buffer() : null;
-        Followed partition = followed.get(id);
-        LeaderNews news = partition == null || partition.rests ? null : understood(partition, data, records, number);
-        if (records != null && !(news instanceof LeaderNews.Fetched)) {
+        PartitionState partition = followed.get(id);
+        FetchPartitionResult news =
+                partition == null || partition.paused ? null : toResult(partition, data, records, number);
+        if (records != null && !(news instanceof FetchPartitionResult.Fetched)) {
             records.release();
         }
-        if (partition != null && news != null && !(news instanceof LeaderNews.Progress)) {
-            partition.rests = true;
-            resting++;
-            unsettled++;
-            unsettledBytes += news instanceof LeaderNews.Fetched fetched
+        if (partition != null && news != null && !(news instanceof FetchPartitionResult.Progress)) {
+            partition.paused = true;
+            pausedCount++;
+            processingCount++;
+            processingBytes += news instanceof FetchPartitionResult.Fetched fetched
                     ? fetched.records().readableBytes()
                     : 0;
         }
@@ -344,39 +346,41 @@ final class FetcherSession {
     }
 
     /** What was asked before the partition was named last is old, but for how far others are. */
-    private static @Nullable LeaderNews understood(
-            Followed partition, PartitionData data, @Nullable ByteBuf records, long number) {
+    private static @Nullable FetchPartitionResult toResult(
+            PartitionState partition, PartitionData data, @Nullable ByteBuf records, long number) {
         PartitionId id = partition.id;
         ErrorCode error = ErrorCode.forCode(data.errorCode());
-        boolean current = number >= partition.lastNamed;
+        boolean current = number >= partition.lastRequest;
         if (error != ErrorCode.NONE) {
             return !current
                     ? null
                     : error == ErrorCode.OFFSET_OUT_OF_RANGE
-                            ? new LeaderNews.OutOfRange(id, data.logStartOffset())
-                            : new LeaderNews.Failed(id, error);
+                            ? new FetchPartitionResult.OutOfRange(id, data.logStartOffset())
+                            : new FetchPartitionResult.Failed(id, error);
         }
         if (data.divergingEpoch().epoch() >= 0) {
             EpochEnd end = new EpochEnd(
                     data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
-            return current ? new LeaderNews.Diverged(id, end) : null;
+            return current ? new FetchPartitionResult.Diverged(id, end) : null;
         }
         if (records != null && records.isReadable()) {
-            return current ? new LeaderNews.Fetched(id, records, data.highWatermark(), data.logStartOffset()) : null;
+            return current
+                    ? new FetchPartitionResult.Fetched(id, records, data.highWatermark(), data.logStartOffset())
+                    : null;
         }
-        return number >= partition.firstNamed
-                ? new LeaderNews.Progress(id, data.highWatermark(), data.logStartOffset())
+        return number >= partition.firstRequest
+                ? new FetchPartitionResult.Progress(id, data.highWatermark(), data.logStartOffset())
                 : null;
     }
 
-    private void stir(Followed partition) {
-        if (partition.rests) {
-            partition.rests = false;
-            resting--;
+    private void unpause(PartitionState partition) {
+        if (partition.paused) {
+            partition.paused = false;
+            pausedCount--;
         }
     }
 
-    private void ready(long nowNanos) {
+    private void markReady(long nowNanos) {
         if (readySinceNanos == NEVER) {
             readySinceNanos = nowNanos;
         }

@@ -3,10 +3,10 @@ package io.rowlock.broker.replication;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerUnreachableException;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerUnreachableException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,13 @@ final class LeaderConnection {
     private static final String PEER = "peer";
 
     private final int leader;
-    private final Surroundings world;
+    private final FetcherContext context;
     private final Executor tasks;
     private final Runnable connected;
     private final Runnable lost;
     private final Backoff backoff;
     private @Nullable PeerConnection open;
-    private boolean trying;
+    private boolean connecting;
     private boolean closed;
     /** In a row, since the leader last answered. */
     private int failures;
@@ -37,9 +37,9 @@ final class LeaderConnection {
      * @param connected told when there is a connection
      * @param lost told when there is none any more
      */
-    LeaderConnection(int leader, Surroundings world, Executor tasks, Runnable connected, Runnable lost) {
+    LeaderConnection(int leader, FetcherContext world, Executor tasks, Runnable connected, Runnable lost) {
         this.leader = leader;
-        this.world = world;
+        this.context = world;
         this.tasks = tasks;
         this.connected = connected;
         this.lost = lost;
@@ -52,9 +52,9 @@ final class LeaderConnection {
     }
 
     /** Sees to it that there is a connection, sooner or later: at once unless the last one was of no use. */
-    void want() {
-        if (open == null && !trying && !closed) {
-            trying = true;
+    void ensureConnected() {
+        if (open == null && !connecting && !closed) {
+            connecting = true;
             if (failures == 0) {
                 connect();
             } else {
@@ -73,47 +73,47 @@ final class LeaderConnection {
     }
 
     private void connect() {
-        NodeInfo node = world.image().get().node(leader);
+        NodeInfo node = context.image().get().node(leader);
         Endpoint endpoint = node == null ? null : node.endpoints().get(PEER);
         if (endpoint == null) {
             failed("it is not registered with an endpoint named " + PEER);
             return;
         }
-        world.network()
-                .connect(endpoint.host(), endpoint.port(), world.limits().answerLimit())
+        context.network()
+                .connect(endpoint.host(), endpoint.port(), context.limits().requestTimeout())
                 .whenComplete((connection, failure) -> tasks.execute(() -> {
                     if (connection != null) {
-                        opened(connection);
+                        onConnected(connection);
                     } else {
-                        refused(failure);
+                        onConnectFailure(failure);
                     }
                 }));
     }
 
-    private void opened(PeerConnection connection) {
-        trying = false;
+    private void onConnected(PeerConnection connection) {
+        connecting = false;
         if (closed) {
             connection.close();
             return;
         }
         worked = false;
         open = connection;
-        world.peers().connected(leader);
+        context.peers().onConnected(leader);
         connection
                 .closed()
                 .whenComplete((nothing, failure) -> tasks.execute(() -> {
                     if (open == connection) {
-                        drop();
+                        disconnect();
                     }
                 }));
         connected.run();
     }
 
-    private void refused(Throwable failure) {
+    private void onConnectFailure(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof PeerUnreachableException unreachable && unreachable.refused()) {
-            world.peers().refused(leader);
+            context.peers().onConnectionRefused(leader);
         }
         failed(String.valueOf(cause.getMessage()));
     }
@@ -126,12 +126,12 @@ final class LeaderConnection {
     }
 
     private void connectLater() {
-        world.scheduler()
+        context.scheduler()
                 .schedule(
                         backoff.after(failures),
                         () -> tasks.execute(() -> {
                             if (closed) {
-                                trying = false;
+                                connecting = false;
                             } else {
                                 connect();
                             }
@@ -139,7 +139,7 @@ final class LeaderConnection {
     }
 
     /** Gives the connection up, if there is one. */
-    void drop() {
+    void disconnect() {
         PeerConnection gone = open;
         if (gone != null) {
             open = null;
@@ -154,6 +154,6 @@ final class LeaderConnection {
     /** For good. */
     void close() {
         closed = true;
-        drop();
+        disconnect();
     }
 }

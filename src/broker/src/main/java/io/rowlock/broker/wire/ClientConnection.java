@@ -7,11 +7,11 @@ import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ApiVersionsHandler;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.ServedApi;
-import io.rowlock.broker.api.produce.PlainBytes;
+import io.rowlock.broker.api.produce.ProduceOverhead;
 import io.rowlock.net.BoundedLog;
-import io.rowlock.net.Exchange;
-import io.rowlock.net.RequestHandler;
-import io.rowlock.net.ServerConnection;
+import io.rowlock.net.server.Exchange;
+import io.rowlock.net.server.RequestHandler;
+import io.rowlock.net.server.ServerConnection;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ElementLimit;
@@ -34,18 +34,18 @@ final class ClientConnection implements RequestHandler {
      * The most that a request may take besides records: decoded, small elements need many times their bytes on the heap,
      * while records stay where they arrived.
      */
-    static final int PLAIN_REQUEST_BYTES_MAX = 8 << 20;
+    static final int REQUEST_OVERHEAD_BYTES_MAX = 8 << 20;
 
     /** The most elements of arrays that a request may have: a fetch of 200,000 partitions, with its topics. */
     static final int REQUEST_ELEMENTS_MAX = 250_000;
 
-    private static final short UNSUPPORTED_ANSWERED_AS = 0;
+    private static final short UNSUPPORTED_RESPONSE_VERSION = 0;
 
     private final ServerConnection connection;
     private final String listener;
     private final ListenerKind kind;
     private final ApiTable apis;
-    private final RequestFigures figures;
+    private final RequestMetrics metrics;
     private final BoundedLog log;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
     private final List<Runnable> closeActions = new ArrayList<>();
@@ -56,13 +56,13 @@ final class ClientConnection implements RequestHandler {
             String listener,
             ListenerKind kind,
             ApiTable apis,
-            RequestFigures figures,
+            RequestMetrics figures,
             BoundedLog log) {
         this.connection = connection;
         this.listener = listener;
         this.kind = kind;
         this.apis = apis;
-        this.figures = figures;
+        this.metrics = figures;
         this.log = log;
     }
 
@@ -76,16 +76,16 @@ final class ClientConnection implements RequestHandler {
             short version = Headers.apiVersion(frame);
             RequestHeader header = Headers.readRequestHeader(frame, api.key());
             if (!api.serves(version)) {
-                refuseVersion(exchange, api, header);
+                rejectVersion(exchange, api, header);
                 return;
             }
             if (api.key() == ApiKey.PRODUCE) {
                 requireMostlyRecords(frame, version);
             }
-            request = new ClientRequest(this, exchange, api, header, version, figures.of(kind, api.key()));
+            request = new ClientRequest(this, exchange, api, header, version, metrics.of(kind, api.key()));
             body = ElementLimit.within(REQUEST_ELEMENTS_MAX, () -> api.key().readRequest(frame, version));
         } catch (MalformedMessageException | IndexOutOfBoundsException e) {
-            refuse(exchange, String.valueOf(e.getMessage()));
+            closeWithWarning(exchange, String.valueOf(e.getMessage()));
             return;
         }
         request.handle(body);
@@ -97,38 +97,38 @@ final class ClientConnection implements RequestHandler {
         if (api == null) {
             throw new MalformedMessageException("API " + id + " is not served on the listener " + listener);
         }
-        if (frame.readableBytes() > PLAIN_REQUEST_BYTES_MAX && api.key() != ApiKey.PRODUCE) {
+        if (frame.readableBytes() > REQUEST_OVERHEAD_BYTES_MAX && api.key() != ApiKey.PRODUCE) {
             throw new MalformedMessageException("a request of " + api.key().apiName() + " takes "
-                    + frame.readableBytes() + " bytes; at most " + PLAIN_REQUEST_BYTES_MAX + " are accepted");
+                    + frame.readableBytes() + " bytes; at most " + REQUEST_OVERHEAD_BYTES_MAX + " are accepted");
         }
         return api;
     }
 
     private static void requireMostlyRecords(ByteBuf body, short version) {
-        if (body.readableBytes() > PLAIN_REQUEST_BYTES_MAX
-                && !PlainBytes.within(PLAIN_REQUEST_BYTES_MAX, body, version)) {
-            throw new MalformedMessageException("a request of Produce takes more than " + PLAIN_REQUEST_BYTES_MAX
+        if (body.readableBytes() > REQUEST_OVERHEAD_BYTES_MAX
+                && !ProduceOverhead.within(REQUEST_OVERHEAD_BYTES_MAX, body, version)) {
+            throw new MalformedMessageException("a request of Produce takes more than " + REQUEST_OVERHEAD_BYTES_MAX
                     + " bytes besides its records, which are all that is accepted");
         }
     }
 
-    private void refuseVersion(Exchange exchange, ServedApi api, RequestHeader header) {
+    private void rejectVersion(Exchange exchange, ServedApi api, RequestHeader header) {
         if (api.key() != ApiKey.API_VERSIONS) {
             throw new MalformedMessageException(api.key().apiName() + " version " + header.requestApiVersion()
                     + " is not served, only " + api.lowest() + " to " + api.highest());
         }
-        new ClientRequest(this, exchange, api, header, UNSUPPORTED_ANSWERED_AS, figures.of(kind, api.key()))
+        new ClientRequest(this, exchange, api, header, UNSUPPORTED_RESPONSE_VERSION, metrics.of(kind, api.key()))
                 .accept(ApiVersionsHandler.unsupportedVersion(api));
     }
 
     /** Closes the connection, which is all that its client is told, and says why in the log. Any thread. */
-    void refuse(Exchange exchange, String reason) {
+    void closeWithWarning(Exchange exchange, String reason) {
         log.log(
                 WARNING,
                 () -> "closing the connection of " + connection.remoteAddress() + " to the listener " + listener + ": "
                         + reason);
         connection.close();
-        exchange.answerNothing();
+        exchange.completeWithoutResponse();
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.rowlock.broker.wire;
 import io.netty.buffer.ByteBufAllocator;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.ServedApi;
-import io.rowlock.net.Exchange;
 import io.rowlock.net.Response;
+import io.rowlock.net.server.Exchange;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.Headers;
@@ -23,11 +23,11 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     private final ServedApi api;
     private final RequestHeader header;
     private final short responseVersion;
-    private final RequestFigures.Api figures;
-    private final long cameAtNanos;
-    private long waitsSinceNanos = RequestFigures.NOT_TIMED;
-    private long waitedNanos;
-    private boolean silent;
+    private final RequestMetrics.Api metrics;
+    private final long receivedAtNanos;
+    private long delayedSinceNanos = RequestMetrics.NOT_TIMED;
+    private long delayedNanos;
+    private boolean noResponse;
     private @Nullable ApiMessage response;
 
     ClientRequest(
@@ -36,36 +36,37 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
             ServedApi api,
             RequestHeader header,
             short responseVersion,
-            RequestFigures.Api figures) {
+            RequestMetrics.Api figures) {
         this.connection = connection;
         this.exchange = exchange;
         this.api = api;
         this.header = header;
         this.responseVersion = responseVersion;
-        this.figures = figures;
-        this.cameAtNanos = figures.came(header.correlationId());
+        this.metrics = figures;
+        this.receivedAtNanos = figures.onRequest(header.correlationId());
     }
 
     /** Has {@code body} handled. */
     void handle(ApiMessage body) {
-        silent = !api.handler().expectsResponse(body);
+        noResponse = !api.handler().expectsResponse(body);
         api.handler().handle(this, body, this);
     }
 
     /** Takes the answer. Any thread. */
     @Override
     public void accept(ApiMessage answer) {
-        figures.answered(cameAtNanos, waitedNanos, this);
-        if (!silent) {
+        metrics.onResponse(receivedAtNanos, delayedNanos, this);
+        if (!noResponse) {
             response = answer;
-            exchange.answer(this);
+            exchange.respond(this);
             return;
         }
         ResponseRecords.release(answer);
-        if (Refusals.in(answer)) {
-            connection.refuse(exchange, "a request of " + api.key().apiName() + " failed that asked for no answer");
+        if (ResponseErrors.hasError(answer)) {
+            connection.closeWithWarning(
+                    exchange, "a request of " + api.key().apiName() + " failed that asked for no answer");
         } else {
-            exchange.answerNothing();
+            exchange.completeWithoutResponse();
         }
     }
 
@@ -82,7 +83,7 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
             body.write(out, responseVersion);
             Map<Short, Integer> errors = out.errors();
             if (!errors.isEmpty()) {
-                errors.forEach(figures::failed);
+                errors.forEach(metrics::onErrors);
             }
         } catch (RuntimeException | Error e) {
             out.release();
@@ -111,21 +112,21 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
 
     @Override
     public boolean isTimed() {
-        return cameAtNanos != RequestFigures.NOT_TIMED;
+        return receivedAtNanos != RequestMetrics.NOT_TIMED;
     }
 
     @Override
-    public void waits() {
+    public void markDelayed() {
         if (isTimed()) {
-            waitsSinceNanos = figures.now();
+            delayedSinceNanos = metrics.now();
         }
     }
 
     @Override
-    public void goesOn() {
-        if (waitsSinceNanos != RequestFigures.NOT_TIMED) {
-            waitedNanos += figures.now() - waitsSinceNanos;
-            waitsSinceNanos = RequestFigures.NOT_TIMED;
+    public void markResumed() {
+        if (delayedSinceNanos != RequestMetrics.NOT_TIMED) {
+            delayedNanos += metrics.now() - delayedSinceNanos;
+            delayedSinceNanos = RequestMetrics.NOT_TIMED;
         }
     }
 
@@ -155,8 +156,8 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     }
 
     @Override
-    public void hangUp(String why) {
-        connection.refuse(exchange, why);
+    public void closeConnection(String why) {
+        connection.closeWithWarning(exchange, why);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.rowlock.broker.wire;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.net.ConnectionResources;
-import io.rowlock.net.TcpServer;
+import io.rowlock.net.server.TcpServer;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +24,7 @@ public final class KafkaListener {
             TcpServer.Settings settings,
             ConnectionResources shared,
             ApiTable apis,
-            RequestFigures figures) {
+            RequestMetrics figures) {
         this.server = new TcpServer(
                 vertx,
                 settings,
@@ -34,7 +34,7 @@ public final class KafkaListener {
 
     /**
      * Starts to listen; to be called once. Completes with the port, or exceptionally with an {@link
-     * io.rowlock.net.ListenException} that says in one sentence why not.
+     * io.rowlock.net.server.ListenException} that says in one sentence why not.
      */
     public CompletionStage<Integer> start() {
         return server.start();

@@ -2,7 +2,7 @@ package io.rowlock.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
@@ -40,7 +40,7 @@ class LeaderHintsTest {
                         .setPartitionResponses(List.of(
                                 new PartitionProduceResponse().setIndex(0).setErrorCode(error.code())))));
         return cluster.connection(version, listener)
-                .answer(hints.inProduce((context, request, reply) -> reply.accept(plain)), new ProduceRequest());
+                .answer(hints.wrapProduce((context, request, reply) -> reply.accept(plain)), new ProduceRequest());
     }
 
     private FetchResponse fetch(int version, String listener, ErrorCode error) {
@@ -50,7 +50,7 @@ class LeaderHintsTest {
                         .setPartitions(
                                 List.of(new PartitionData().setPartitionIndex(0).setErrorCode(error.code())))));
         return cluster.connection(version, listener)
-                .answer(hints.inFetch((context, request, reply) -> reply.accept(plain)), new FetchRequest());
+                .answer(hints.wrapFetch((context, request, reply) -> reply.accept(plain)), new FetchRequest());
     }
 
     private static PartitionProduceResponse only(ProduceResponse response) {

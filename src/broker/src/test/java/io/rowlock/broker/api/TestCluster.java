@@ -1,35 +1,35 @@
 package io.rowlock.broker.api;
 
-import io.rowlock.broker.cluster.AddPartitionsResult;
-import io.rowlock.broker.cluster.AlterConfigsResult;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.CreateTopicResult;
-import io.rowlock.broker.cluster.DeleteTopicResult;
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.Endpoint;
 import io.rowlock.broker.cluster.FixedRandom;
-import io.rowlock.broker.cluster.ForwardingStore;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.LeadershipStore;
 import io.rowlock.broker.cluster.ManualTime;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentResult;
-import io.rowlock.broker.cluster.Recovering;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
+import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.ForwardingStore;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentResult;
+import io.rowlock.broker.cluster.store.RecoveryAssignment;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class TestCluster {
     public final ManualTime time = new ManualTime();
     public final FixedRandom random = new FixedRandom();
     public final Store store = new Store(new InMemoryMetadataStore(time, random));
-    public final ClusterMetadata metadata = new ClusterMetadata(store, time, time, Duration.ofMillis(100));
+    public final MetadataCache metadata = new MetadataCache(store, time, time, Duration.ofMillis(100));
     private final Map<Integer, Long> brokerEpochs = new HashMap<>();
 
     /** A cluster of node 1 with listeners {@code client} and {@code peer}. */
@@ -72,7 +72,7 @@ public final class TestCluster {
 
     /** Has node {@code id} hand over what it leads, as the first part of a stop. */
     public void handOver(int id) {
-        store.handOver(id, Objects.requireNonNull(brokerEpochs.get(id)))
+        store.beginControlledShutdown(id, Objects.requireNonNull(brokerEpochs.get(id)))
                 .toCompletableFuture()
                 .join();
     }
@@ -170,36 +170,35 @@ public final class TestCluster {
         }
 
         @Override
-        public CompletionStage<List<InSyncResult>> alterInSync(
-                int nodeId, long brokerEpoch, List<InSyncChange> changes) {
-            return through(() -> leadership.alterInSync(nodeId, brokerEpoch, changes));
+        public CompletionStage<List<IsrChangeResult>> alterIsr(int nodeId, long brokerEpoch, List<IsrChange> changes) {
+            return through(() -> leadership.alterIsr(nodeId, brokerEpoch, changes));
         }
 
         @Override
-        public CompletionStage<Set<Integer>> deposeLapsed(int nodeId, long brokerEpoch) {
-            return through(() -> leadership.deposeLapsed(nodeId, brokerEpoch));
+        public CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch) {
+            return through(() -> leadership.fenceExpiredNodes(nodeId, brokerEpoch));
         }
 
         @Override
-        public CompletionStage<Boolean> testifyRefused(
+        public CompletionStage<Boolean> reportConnectionRefused(
                 int witness, long witnessEpoch, int refusing, long refusingEpoch) {
-            return through(() -> leadership.testifyRefused(witness, witnessEpoch, refusing, refusingEpoch));
+            return through(() -> leadership.reportConnectionRefused(witness, witnessEpoch, refusing, refusingEpoch));
         }
 
         @Override
-        public CompletionStage<Integer> testifySilent(
+        public CompletionStage<Integer> reportUnresponsive(
                 int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard) {
-            return through(() -> leadership.testifySilent(witness, witnessEpoch, silent, silentEpoch, heard));
+            return through(() -> leadership.reportUnresponsive(witness, witnessEpoch, silent, silentEpoch, heard));
         }
 
         @Override
-        public CompletionStage<Long> handOver(int nodeId, long brokerEpoch) {
-            return through(() -> leadership.handOver(nodeId, brokerEpoch));
+        public CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch) {
+            return through(() -> leadership.beginControlledShutdown(nodeId, brokerEpoch));
         }
 
         @Override
-        public CompletionStage<Recovering> recovering(int nodeId, long brokerEpoch) {
-            return through(() -> leadership.recovering(nodeId, brokerEpoch));
+        public CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch) {
+            return through(() -> leadership.recoveryAssignment(nodeId, brokerEpoch));
         }
 
         @Override
@@ -208,8 +207,8 @@ public final class TestCluster {
         }
 
         @Override
-        public CompletionStage<Void> report(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
-            return through(() -> leadership.report(nodeId, brokerEpoch, reports));
+        public CompletionStage<Void> reportLogEnds(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
+            return through(() -> leadership.reportLogEnds(nodeId, brokerEpoch, reports));
         }
 
         @Override

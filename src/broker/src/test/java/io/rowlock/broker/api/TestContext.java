@@ -65,7 +65,7 @@ public record TestContext(short apiVersion, String listener, Scheduler scheduler
     }
 
     @Override
-    public void hangUp(String why) {
+    public void closeConnection(String why) {
         throw new HungUpException(why);
     }
 

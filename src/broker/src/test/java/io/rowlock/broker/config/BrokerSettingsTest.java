@@ -35,7 +35,7 @@ class BrokerSettingsTest {
     void overridesThatCannotBeUsedAreLeftOutAndToldOf() {
         BrokerSettings start = BrokerSettings.of(Map.of("log.cleaner.dedupe.buffer.size", "4194304"));
         List<String> told = new ArrayList<>();
-        BrokerSettings some = start.inForce(
+        BrokerSettings some = start.withUsable(
                 BrokerOverrides.NONE.withAllNodes(Map.of(
                         "max.connections", " 2 ", "num.partitions", "3", "nobody.knows", "1", "log.roll.ms", "x")),
                 1,
@@ -44,7 +44,7 @@ class BrokerSettingsTest {
         assertThat(some.numPartitions()).isEqualTo(1);
         assertThat(told).containsExactly("log.roll.ms", "nobody.knows", "num.partitions");
         told.clear();
-        BrokerSettings none = start.inForce(
+        BrokerSettings none = start.withUsable(
                 BrokerOverrides.NONE.withAllNodes(Map.of("max.connections", "2", "log.cleaner.threads", "5")),
                 1,
                 unusable -> told.add(unusable.settingName()));

@@ -153,7 +153,7 @@ class KafkaSettingsTest {
         assertThat(Stream.concat(TopicConfigs.all().stream(), BrokerConfigs.all().stream())
                         .filter(setting -> !setting.effective()))
                 .isNotEmpty()
-                .allSatisfy(setting -> assertThat(setting.missing()).isNotEmpty());
+                .allSatisfy(setting -> assertThat(setting.limitation()).isNotEmpty());
     }
 
     /** Such a setting could not be set for all nodes. */

@@ -1,10 +1,10 @@
 package io.rowlock.broker.fuzz;
 
 import io.rowlock.broker.BrokerInProcess;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.fuzz.Outcome.Defect;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

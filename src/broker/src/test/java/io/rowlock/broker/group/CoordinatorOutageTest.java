@@ -3,7 +3,15 @@ package io.rowlock.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.group.FaultyGroupStore.Line;
-import io.rowlock.broker.group.GroupBench.Reply;
+import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
+import io.rowlock.broker.group.classic.JoinResult;
+import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.classic.SyncResult;
+import io.rowlock.broker.group.offsets.OffsetDeleteResult;
+import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +22,7 @@ class CoordinatorOutageTest {
 
     private static final ErrorCode TRY_AGAIN = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
-    private final CoordinatorBench bench = new CoordinatorBench().start();
+    private final CoordinatorFixture bench = new CoordinatorFixture().start();
 
     @Test
     void whoeverWaitsTooLongIsToldToTryAgain() {
@@ -24,9 +32,9 @@ class CoordinatorOutageTest {
         bench.run();
         bench.elapse(Duration.ofSeconds(1));
         Reply<ErrorCode> queued = bench.commit("a", 2);
-        Reply<FetchedOffsets> fetch = bench.fetch("a");
-        Reply<DeletedOffsets> none = bench.deleteOffsets("a");
-        bench.elapse(CoordinatorBench.COMMIT_TIMEOUT.minusSeconds(1).minusNanos(1));
+        Reply<OffsetFetchResult> fetch = bench.fetch("a");
+        Reply<OffsetDeleteResult> none = bench.deleteOffsets("a");
+        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT.minusSeconds(1).minusNanos(1));
         assertThat(none.get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(underWay.waits()).isTrue();
         bench.elapse(Duration.ofNanos(1));
@@ -52,7 +60,7 @@ class CoordinatorOutageTest {
         Reply<ErrorCode> commit = bench.commit("steady", member, 1);
         bench.run();
         assertThat(commit.get()).isEqualTo(TRY_AGAIN);
-        Reply<JoinAnswer> joined = bench.join("new", CoordinatorBench.STRANGER);
+        Reply<JoinResult> joined = bench.join("new", CoordinatorFixture.STRANGER);
         for (int second = 0; second < 60; second++) {
             bench.elapse(Duration.ofSeconds(1));
             Reply<ErrorCode> beat = bench.heartbeat("steady", member);
@@ -62,13 +70,13 @@ class CoordinatorOutageTest {
         assertThat(joined.waits()).isTrue();
         bench.store.heal();
         bench.elapse(Duration.ofSeconds(1));
-        MemberClaim other = CoordinatorBench.claim(joined.get());
-        Reply<SyncAnswer> synced = bench.sync("new", other);
+        MemberClaim other = CoordinatorFixture.claim(joined.get());
+        Reply<SyncResult> synced = bench.sync("new", other);
         Reply<ErrorCode> again = bench.commit("steady", member, 2);
         bench.run();
         assertThat(synced.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(again.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept()).extracting(GroupSnapshot::phase).containsOnly(GroupPhase.STABLE);
+        assertThat(bench.kept()).extracting(GroupSnapshot::phase).containsOnly(ClassicGroupState.STABLE);
     }
 
     @Test
@@ -84,7 +92,7 @@ class CoordinatorOutageTest {
     @Test
     void aStoreThatFailsRightAwayAgainIsNotStormed() {
         bench.store.line = Line.CUT;
-        bench.join("g", CoordinatorBench.STRANGER);
+        bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofSeconds(60));
         assertThat(bench.store.asked.stream().filter("write [g]"::equals).count())
                 .isBetween(40L, 80L);
@@ -93,7 +101,7 @@ class CoordinatorOutageTest {
     @Test
     void anAnswerThatWasLostIsAskedForAgain() {
         bench.store.line = Line.ANSWER_LOST;
-        Reply<JoinAnswer> joined = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofMillis(1));
         assertThat(joined.waits()).isTrue();
         bench.store.line = Line.WHOLE;
@@ -118,7 +126,7 @@ class CoordinatorOutageTest {
 
     @Test
     void aStatementOfAnotherShardIsWaitedForBeforeSlotsAreAcquiredAnew() {
-        CoordinatorBench two = new CoordinatorBench().shards(2).start();
+        CoordinatorFixture two = new CoordinatorFixture().shards(2).start();
         String even = groupIn(0);
         String odd = groupIn(1);
         two.store.line = Line.HELD;
@@ -171,9 +179,9 @@ class CoordinatorOutageTest {
         bench.store.line = Line.HELD;
         bench.commit("z", 0);
         bench.run();
-        List<Reply<JoinAnswer>> good =
-                List.of(bench.join("a", CoordinatorBench.STRANGER), bench.join("b", CoordinatorBench.STRANGER));
-        Reply<JoinAnswer> slow = bench.join("slow", CoordinatorBench.STRANGER);
+        List<Reply<JoinResult>> good =
+                List.of(bench.join("a", CoordinatorFixture.STRANGER), bench.join("b", CoordinatorFixture.STRANGER));
+        Reply<JoinResult> slow = bench.join("slow", CoordinatorFixture.STRANGER);
         bench.run();
         Reply<ErrorCode> later = bench.commit("slow", 1);
         bench.store.asked.clear();
@@ -199,10 +207,10 @@ class CoordinatorOutageTest {
     @Test
     void whatConcernsTheSlowGroupKeepsItsOrder() {
         bench.store.slow = group -> true;
-        bench.join("slow", CoordinatorBench.STRANGER);
+        bench.join("slow", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofSeconds(3));
-        Reply<FetchedOffsets> fetch = bench.fetch("slow");
-        Reply<FetchedOffsets> other = bench.fetch("other");
+        Reply<OffsetFetchResult> fetch = bench.fetch("slow");
+        Reply<OffsetFetchResult> other = bench.fetch("other");
         bench.elapse(Duration.ofSeconds(2));
         assertThat(other.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(fetch.waits()).isTrue();
@@ -251,13 +259,13 @@ class CoordinatorOutageTest {
         assertThat(bench.isLoaded()).isFalse();
         Reply<ErrorCode> beat = bench.heartbeat("g", member);
         Reply<ErrorCode> commit = bench.commit("g", member, 6);
-        Reply<JoinAnswer> join = bench.join("g", member);
+        Reply<JoinResult> join = bench.join("g", member);
         bench.run();
         assertThat(beat.get()).isEqualTo(TRY_AGAIN);
         assertThat(commit.get()).isEqualTo(TRY_AGAIN);
         assertThat(join.get().error()).isEqualTo(TRY_AGAIN);
         assertThat(bench.list().error()).isEqualTo(TRY_AGAIN);
-        assertThat(bench.coordinator().coordinator("g")).isEqualTo(1);
+        assertThat(bench.coordinator().coordinatorNodeId("g")).isEqualTo(1);
         bench.store.heal();
         bench.elapse(Duration.ofSeconds(1));
         assertThat(bench.isLoaded()).isTrue();
@@ -274,7 +282,7 @@ class CoordinatorOutageTest {
         assertThat(bench.takeOver(2)).hasSize(GroupSlots.COUNT);
         bench.store.line = Line.HELD;
         Reply<ErrorCode> commit = bench.commit("g", member, 6);
-        Reply<JoinAnswer> waiting = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> waiting = bench.join("g", CoordinatorFixture.STRANGER);
         bench.run();
         bench.store.line = Line.WHOLE;
         bench.store.letGo();
@@ -284,7 +292,7 @@ class CoordinatorOutageTest {
         Reply<ErrorCode> beat = bench.heartbeat("g", member);
         bench.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        assertThat(bench.coordinator().coordinator("g")).isNotEqualTo(1);
+        assertThat(bench.coordinator().coordinatorNodeId("g")).isNotEqualTo(1);
         assertThat(bench.keptOffset("g", 0)).isEqualTo(5);
     }
 
@@ -297,7 +305,7 @@ class CoordinatorOutageTest {
         bench.run();
         assertThat(refused.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
         bench.elapse(Duration.ofSeconds(10));
-        assertThat(bench.coordinator().coordinator("g")).isEqualTo(1);
+        assertThat(bench.coordinator().coordinatorNodeId("g")).isEqualTo(1);
         Reply<ErrorCode> beat = bench.heartbeat("g", member);
         bench.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
@@ -308,7 +316,7 @@ class CoordinatorOutageTest {
         bench.member("g");
         bench.store.line = Line.HELD;
         Reply<ErrorCode> commit = bench.commit("a", 1);
-        Reply<JoinAnswer> waiting = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> waiting = bench.join("g", CoordinatorFixture.STRANGER);
         bench.run();
         boolean[] stopped = {false};
         bench.coordinator().stop().thenRun(() -> stopped[0] = true);
@@ -327,11 +335,11 @@ class CoordinatorOutageTest {
     @Test
     void theStopDoesNotWaitForAStoreThatIsAway() {
         bench.store.cut();
-        Reply<JoinAnswer> joined = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofMillis(1));
         boolean[] stopped = {false};
         bench.coordinator().stop().thenRun(() -> stopped[0] = true);
-        bench.elapse(CoordinatorBench.COMMIT_TIMEOUT.minusNanos(1));
+        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT.minusNanos(1));
         assertThat(stopped[0]).isFalse();
         bench.elapse(Duration.ofNanos(1));
         assertThat(stopped[0]).isTrue();

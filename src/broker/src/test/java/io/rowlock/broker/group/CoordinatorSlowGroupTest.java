@@ -3,7 +3,10 @@ package io.rowlock.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.group.FaultyGroupStore.Line;
-import io.rowlock.broker.group.GroupBench.Reply;
+import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
+import io.rowlock.broker.group.classic.JoinResult;
+import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +22,7 @@ class CoordinatorSlowGroupTest {
 
     private static final Duration MOMENT = Duration.ofMillis(1);
 
-    private final CoordinatorBench bench = new CoordinatorBench().start();
+    private final CoordinatorFixture bench = new CoordinatorFixture().start();
 
     @BeforeEach
     void lock() {
@@ -98,16 +101,16 @@ class CoordinatorSlowGroupTest {
         blamed();
         bench.store.line = Line.HELD;
         Reply<ErrorCode> next = bench.commit("locked", 2);
-        bench.elapse(CoordinatorBench.COMMIT_TIMEOUT);
+        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT);
         assertThat(next.get()).isEqualTo(TRY_AGAIN);
     }
 
     @Test
     void itsMembersWaitUntilItIsKeptAndTheOrderStays() {
-        Reply<JoinAnswer> joined = bench.join("locked", CoordinatorBench.STRANGER);
+        Reply<JoinResult> joined = bench.join("locked", CoordinatorFixture.STRANGER);
         bench.elapse(MOMENT);
-        Reply<FetchedOffsets> fetched = bench.fetch("locked");
-        Reply<JoinAnswer> other = bench.join("other", CoordinatorBench.STRANGER);
+        Reply<OffsetFetchResult> fetched = bench.fetch("locked");
+        Reply<JoinResult> other = bench.join("other", CoordinatorFixture.STRANGER);
         bench.elapse(MOMENT);
         assertThat(other.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(joined.waits()).isTrue();

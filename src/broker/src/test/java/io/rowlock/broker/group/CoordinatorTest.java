@@ -3,7 +3,21 @@ package io.rowlock.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.group.FaultyGroupStore.Line;
-import io.rowlock.broker.group.GroupBench.Reply;
+import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
+import io.rowlock.broker.group.classic.ClassicMember;
+import io.rowlock.broker.group.classic.JoinCommand;
+import io.rowlock.broker.group.classic.JoinResult;
+import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.classic.SyncResult;
+import io.rowlock.broker.group.classic.TestMember;
+import io.rowlock.broker.group.offsets.OffsetCommitOperation;
+import io.rowlock.broker.group.offsets.OffsetDeleteResult;
+import io.rowlock.broker.group.offsets.OffsetFetchOperation;
+import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.queue.OperationQueue;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** What a coordinator tells, and when, while its store answers. */
 class CoordinatorTest {
 
-    private final CoordinatorBench bench = new CoordinatorBench().start();
+    private final CoordinatorFixture bench = new CoordinatorFixture().start();
 
     private List<String> statements() {
         List<String> asked = new ArrayList<>(bench.store.asked);
@@ -25,7 +39,7 @@ class CoordinatorTest {
     @Test
     void aMemberHearsOfItsGenerationWhenThatIsKept() {
         bench.store.line = Line.HELD;
-        Reply<JoinAnswer> joined = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofMillis(1));
         assertThat(joined.waits()).isTrue();
         assertThat(bench.kept()).isEmpty();
@@ -45,8 +59,8 @@ class CoordinatorTest {
     void neitherAHeartbeatNorWhoeverIsTurnedDownWaitsForWhatIsNotKeptYet() {
         MemberClaim member = bench.member("g");
         bench.store.line = Line.HELD;
-        Reply<JoinAnswer> second = bench.join("g", CoordinatorBench.STRANGER);
-        Reply<SyncAnswer> stale = bench.sync("g", new MemberClaim("nobody", null, 1));
+        Reply<JoinResult> second = bench.join("g", CoordinatorFixture.STRANGER);
+        Reply<SyncResult> stale = bench.sync("g", new MemberClaim("nobody", null, 1));
         Reply<ErrorCode> beat = bench.heartbeat("g", member);
         bench.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -80,18 +94,18 @@ class CoordinatorTest {
         bench.run();
         statements();
         bench.commit("a", 1);
-        Reply<FetchedOffsets> afterOne = bench.fetch("a");
+        Reply<OffsetFetchResult> afterOne = bench.fetch("a");
         bench.commit("b", 1);
         bench.commit("a", 2);
-        Reply<FetchedOffsets> other = bench.fetch("c");
-        Reply<FetchedOffsets> afterTwo = bench.fetch("a");
+        Reply<OffsetFetchResult> other = bench.fetch("c");
+        Reply<OffsetFetchResult> afterTwo = bench.fetch("a");
         bench.store.line = Line.WHOLE;
         bench.store.letGo();
         bench.run();
         assertThat(statements()).containsExactly("commit [a=1, b=1]", "fetch [a, c]", "commit [a=2]", "fetch [a]");
-        assertThat(CoordinatorBench.offset(afterOne.get())).isEqualTo(1);
-        assertThat(CoordinatorBench.offset(afterTwo.get())).isEqualTo(2);
-        assertThat(CoordinatorBench.offset(other.get())).isEqualTo(-1);
+        assertThat(CoordinatorFixture.offset(afterOne.get())).isEqualTo(1);
+        assertThat(CoordinatorFixture.offset(afterTwo.get())).isEqualTo(2);
+        assertThat(CoordinatorFixture.offset(other.get())).isEqualTo(-1);
     }
 
     @Test
@@ -108,7 +122,7 @@ class CoordinatorTest {
         bench.store.line = Line.HELD;
         bench.commit("z", 0);
         bench.run();
-        Reply<JoinAnswer> one = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> one = bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofMillis(1));
         statements();
         bench.store.line = Line.WHOLE;
@@ -132,13 +146,13 @@ class CoordinatorTest {
         assertThat(bench.describe("g").get().group())
                 .isNotNull()
                 .extracting(GroupSnapshot::phase)
-                .isEqualTo(GroupPhase.EMPTY);
+                .isEqualTo(ClassicGroupState.EMPTY);
     }
 
     @Test
     void onlyWhatIsKeptIsToldOfAGroup() {
         bench.store.line = Line.HELD;
-        bench.join("g", CoordinatorBench.STRANGER);
+        bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofMillis(1));
         assertThat(bench.describe("g").get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(bench.list().groups()).isEmpty();
@@ -146,7 +160,7 @@ class CoordinatorTest {
         bench.store.letGo();
         bench.run();
         assertThat(bench.describe("g").get().error()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.list().groups()).extracting(GroupListing::groupId).containsExactly("g");
+        assertThat(bench.list().groups()).extracting(GroupOverview::groupId).containsExactly("g");
     }
 
     @Test
@@ -178,12 +192,12 @@ class CoordinatorTest {
         bench.commit("g", member, 5);
         bench.commit("simple", 6);
         bench.run();
-        Reply<DeletedOffsets> subscribed = bench.deleteOffsets("g");
-        Reply<DeletedOffsets> free = bench.deleteOffsets("simple");
-        Reply<DeletedOffsets> nobody = bench.deleteOffsets("nobody");
+        Reply<OffsetDeleteResult> subscribed = bench.deleteOffsets("g");
+        Reply<OffsetDeleteResult> free = bench.deleteOffsets("simple");
+        Reply<OffsetDeleteResult> nobody = bench.deleteOffsets("nobody");
         bench.run();
         assertThat(subscribed.get().subscribed()).containsExactly("orders");
-        assertThat(free.get()).isEqualTo(new DeletedOffsets(ErrorCode.NONE, Set.of()));
+        assertThat(free.get()).isEqualTo(new OffsetDeleteResult(ErrorCode.NONE, Set.of()));
         assertThat(nobody.get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(bench.offset("g")).isEqualTo(5);
         assertThat(bench.offset("simple")).isEqualTo(-1);
@@ -211,7 +225,7 @@ class CoordinatorTest {
         bench.run();
         bench.store.line = Line.HELD;
         Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        Reply<JoinAnswer> joined = bench.join("g", CoordinatorBench.STRANGER);
+        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
         bench.elapse(Duration.ofMillis(1));
         bench.store.line = Line.WHOLE;
         bench.store.letGo();
@@ -225,21 +239,21 @@ class CoordinatorTest {
     @Test
     void expiredGroupsAreForgotten() {
         bench.commit("old", 1);
-        bench.elapse(CoordinatorBench.RETENTION.minusMinutes(5));
+        bench.elapse(CoordinatorFixture.RETENTION.minusMinutes(5));
         bench.commit("new", 1);
         bench.elapse(Duration.ofMinutes(4));
         assertThat(bench.list().groups()).hasSize(2);
-        bench.elapse(CoordinatorBench.EXPIRY_INTERVAL);
-        assertThat(bench.list().groups()).extracting(GroupListing::groupId).containsExactly("new");
+        bench.elapse(CoordinatorFixture.EXPIRY_INTERVAL);
+        assertThat(bench.list().groups()).extracting(GroupOverview::groupId).containsExactly("new");
         assertThat(bench.kept()).extracting(GroupSnapshot::groupId).containsExactly("new");
     }
 
     @Test
     void aGroupToWhichSomebodyCameBackIsNotForgotten() {
         bench.commit("g", 1);
-        bench.elapse(CoordinatorBench.RETENTION.minusMinutes(5));
+        bench.elapse(CoordinatorFixture.RETENTION.minusMinutes(5));
         bench.store.control = Line.HELD;
-        bench.elapse(CoordinatorBench.EXPIRY_INTERVAL);
+        bench.elapse(CoordinatorFixture.EXPIRY_INTERVAL);
         assertThat(bench.store.heldStatements()).isEqualTo(1);
         Reply<ErrorCode> commit = bench.commit("g", 2);
         bench.run();
@@ -247,13 +261,13 @@ class CoordinatorTest {
         bench.store.letGo();
         bench.run();
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.list().groups()).extracting(GroupListing::groupId).containsExactly("g");
+        assertThat(bench.list().groups()).extracting(GroupOverview::groupId).containsExactly("g");
         assertThat(bench.offset("g")).isEqualTo(2);
     }
 
     @Test
     void tooMuchAtOnceIsRefused() {
-        CoordinatorBench small = new CoordinatorBench(new OperationQueue.Limits(3, 1 << 20, 100, 1 << 20)).start();
+        CoordinatorFixture small = new CoordinatorFixture(new OperationQueue.Limits(3, 1 << 20, 100, 1 << 20)).start();
         small.store.line = Line.HELD;
         List<Reply<ErrorCode>> taken = List.of(small.commit("a", 1), small.commit("b", 1), small.commit("c", 1));
         Reply<ErrorCode> refused = small.commit("d", 1);
@@ -271,15 +285,15 @@ class CoordinatorTest {
 
     @Test
     void tooManyBytesAtOnceAreRefused() {
-        long two = 2L * CommitOperation.OFFSET_BYTES;
-        CoordinatorBench small = new CoordinatorBench(new OperationQueue.Limits(100, two, 100, 1 << 20)).start();
+        long two = 2L * OffsetCommitOperation.OFFSET_BYTES;
+        CoordinatorFixture small = new CoordinatorFixture(new OperationQueue.Limits(100, two, 100, 1 << 20)).start();
         small.store.line = Line.HELD;
         List<Reply<ErrorCode>> taken = List.of(small.commit("a", 1), small.commit("b", 1));
         Reply<ErrorCode> refused = small.commit("c", 1);
         small.run();
         assertThat(refused.get()).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
         assertThat(taken).allMatch(Reply::waits);
-        CoordinatorBench least = new CoordinatorBench(new OperationQueue.Limits(100, 1, 100, 1 << 20)).start();
+        CoordinatorFixture least = new CoordinatorFixture(new OperationQueue.Limits(100, 1, 100, 1 << 20)).start();
         Reply<ErrorCode> alone = least.commit("a", 1);
         least.run();
         assertThat(alone.get()).as("one alone always has room").isEqualTo(ErrorCode.NONE);
@@ -287,7 +301,7 @@ class CoordinatorTest {
 
     @Test
     void aStatementHoldsNoMoreThanItMay() {
-        CoordinatorBench small = new CoordinatorBench(new OperationQueue.Limits(100, 1 << 20, 2, 1 << 20)).start();
+        CoordinatorFixture small = new CoordinatorFixture(new OperationQueue.Limits(100, 1 << 20, 2, 1 << 20)).start();
         small.store.asked.clear();
         for (int i = 0; i < 5; i++) {
             small.commit("g" + i, i);
@@ -298,13 +312,14 @@ class CoordinatorTest {
 
     /** Of three groups that change at once, two that are so large have room in one statement. */
     private static List<String> writes(int statementMax, long statementBytesMax) {
-        CoordinatorBench small =
-                new CoordinatorBench(new OperationQueue.Limits(100, 1 << 20, statementMax, statementBytesMax)).start();
+        CoordinatorFixture small = new CoordinatorFixture(
+                        new OperationQueue.Limits(100, 1 << 20, statementMax, statementBytesMax))
+                .start();
         small.store.line = Line.HELD;
         small.commit("z", 0);
         small.run();
         small.store.asked.clear();
-        List.of("a", "b", "c").forEach(group -> small.join(group, CoordinatorBench.STRANGER));
+        List.of("a", "b", "c").forEach(group -> small.join(group, CoordinatorFixture.STRANGER));
         small.run();
         small.store.line = Line.WHOLE;
         small.store.letGo();
@@ -314,8 +329,8 @@ class CoordinatorTest {
 
     @Test
     void aStatementHoldsNoMoreThanItMayOfGroupsAsTheyAreWhenItIsSent() {
-        int weight = GroupWrite.WEIGHT + 2;
-        long bytes = Member.bytes(List.of(TestMember.protocol("range")));
+        int weight = GroupWriteOperation.WEIGHT + 2;
+        long bytes = ClassicMember.bytes(List.of(TestMember.protocol("range")));
         List<String> two = List.of("write [a, b]", "write [c]");
         List<String> one = List.of("write [a]", "write [b]", "write [c]");
         assertThat(writes(1_000, 1 << 20)).containsExactly("write [a, b, c]");
@@ -330,11 +345,12 @@ class CoordinatorTest {
 
     /** Three groups are asked for all that they have committed, at once. */
     private static List<String> fetches(int statementMax, long statementBytesMax) {
-        CoordinatorBench small =
-                new CoordinatorBench(new OperationQueue.Limits(100, 1 << 20, statementMax, statementBytesMax)).start();
+        CoordinatorFixture small = new CoordinatorFixture(
+                        new OperationQueue.Limits(100, 1 << 20, statementMax, statementBytesMax))
+                .start();
         small.store.asked.clear();
         for (String group : List.of("a", "b", "c")) {
-            small.coordinator().fetch(new OffsetQuery(group, null), Runnable::run, found -> {});
+            small.coordinator().fetch(new CommittedOffsetQuery(group, null), Runnable::run, found -> {});
         }
         small.run();
         return List.copyOf(small.store.asked);
@@ -342,17 +358,17 @@ class CoordinatorTest {
 
     @Test
     void aStatementAsksForNoMoreOffsetsThanItMay() {
-        int two = 2 * OffsetQuery.ALL;
+        int two = 2 * CommittedOffsetQuery.ALL;
         assertThat(fetches(two + 1, Long.MAX_VALUE)).containsExactly("fetch [a, b]", "fetch [c]");
         assertThat(fetches(two, Long.MAX_VALUE)).containsExactly("fetch [a, b]", "fetch [c]");
         assertThat(fetches(two - 1, Long.MAX_VALUE)).containsExactly("fetch [a]", "fetch [b]", "fetch [c]");
-        long bytes = (long) two * FetchOperation.OFFSET_BYTES;
+        long bytes = (long) two * OffsetFetchOperation.OFFSET_BYTES;
         assertThat(fetches(100 * two, bytes)).containsExactly("fetch [a, b]", "fetch [c]");
         assertThat(fetches(100 * two, bytes - 1)).containsExactly("fetch [a]", "fetch [b]", "fetch [c]");
     }
 
-    private Reply<JoinAnswer> knock(String group) {
-        Reply<JoinAnswer> reply = new Reply<>();
+    private Reply<JoinResult> knock(String group) {
+        Reply<JoinResult> reply = new Reply<>();
         JoinCommand command = new JoinCommand(
                 "",
                 null,
@@ -371,7 +387,7 @@ class CoordinatorTest {
                         true,
                         Runnable::run,
                         (met, now) -> met.join(command, now, reply),
-                        error -> reply.accept(JoinAnswer.refused(error, "")));
+                        error -> reply.accept(JoinResult.failure(error, "")));
         bench.run();
         return reply;
     }
@@ -379,7 +395,7 @@ class CoordinatorTest {
     @Test
     void groupsThatAreKeptTakeNoRoomFromOthers() {
         bench.member("kept");
-        for (int i = 0; i < GroupTable.UNKEPT_MAX; i++) {
+        for (int i = 0; i < GroupTable.UNPERSISTED_MAX; i++) {
             assertThat(knock("g" + i).get().error()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
         }
         assertThat(knock("beyond").get().error()).isEqualTo(OperationQueue.TRY_AGAIN);
@@ -387,7 +403,7 @@ class CoordinatorTest {
 
     @Test
     void thereAreNotManyGroupsOfWhichNothingIsKept() {
-        for (int i = 0; i < GroupTable.UNKEPT_MAX; i++) {
+        for (int i = 0; i < GroupTable.UNPERSISTED_MAX; i++) {
             assertThat(knock("g" + i).get().error()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
         }
         assertThat(knock("beyond").get().error()).isEqualTo(OperationQueue.TRY_AGAIN);
@@ -403,7 +419,7 @@ class CoordinatorTest {
 
     @Test
     void groupsOfAllShardsAreListed() {
-        CoordinatorBench many = new CoordinatorBench().shards(3).start();
+        CoordinatorFixture many = new CoordinatorFixture().shards(3).start();
         for (int i = 0; i < 10; i++) {
             many.commit("g" + i, i);
         }

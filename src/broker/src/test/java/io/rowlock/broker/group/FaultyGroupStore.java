@@ -1,7 +1,16 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.StatementTimedOutException;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.StatementTimedOutException;
+import io.rowlock.broker.group.store.CommitBatchResult;
+import io.rowlock.broker.group.store.CommittedOffset;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.SlotGrant;
+import io.rowlock.broker.group.store.SlotHolder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,7 +210,7 @@ final class FaultyGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<KeptCommits> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         if (commits.stream().anyMatch(poison)) {
             asked.add("poison");
             return CompletableFuture.failedFuture(new IllegalStateException("poison"));
@@ -216,10 +225,10 @@ final class FaultyGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<OffsetQuery> queries) {
+    public CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<CommittedOffsetQuery> queries) {
         return through(
                 line,
-                "fetch " + queries.stream().map(OffsetQuery::groupId).toList(),
+                "fetch " + queries.stream().map(CommittedOffsetQuery::groupId).toList(),
                 () -> store.fetchOffsets(queries));
     }
 

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestContext;
 import io.rowlock.broker.api.offsets.DeleteRecordsHandler;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.log.RetentionConfig;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.protocol.message.DeleteRecordsRequest.DeleteRecordsPartition;
@@ -126,7 +127,7 @@ class DeleteRecordsTest {
         long now = node.clock.monotonicNanos();
         PartitionView view = leader.view();
         leader.owner()
-                .followerFetched(
+                .onFollowerFetch(
                         new FollowerSession(follower, 20, now),
                         List.of(new PartitionOwner.FollowerFetch(
                                 leader, view.leaderEpoch(), view.endOffset(), logStart)),
@@ -195,7 +196,7 @@ class DeleteRecordsTest {
         node.owner.runAll();
         assertThat(answers).isEmpty();
         node.leaseHeld = true;
-        partition.owner().checkFollowers(List.of(partition), Duration.ofSeconds(10));
+        partition.owner().checkIsr(List.of(partition), Duration.ofSeconds(10));
         node.owner.runAll();
         assertThat(answerOf(answers)).isEqualTo(upTo(2));
     }

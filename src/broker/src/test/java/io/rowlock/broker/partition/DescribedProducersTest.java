@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestContext;
 import io.rowlock.broker.api.replicas.DescribeProducersHandler;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeProducersRequest;
 import io.rowlock.protocol.message.DescribeProducersRequest.TopicRequest;

@@ -5,9 +5,9 @@ import static io.rowlock.broker.partition.SimulatedPartitions.NODE;
 import static io.rowlock.broker.partition.SimulatedPartitions.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.partition.PartitionView.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;

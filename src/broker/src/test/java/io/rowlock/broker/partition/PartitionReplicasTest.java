@@ -8,17 +8,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Standby;
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.partition.fetch.FetchPosition;
+import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.partition.isr.LeaseMonitor;
+import io.rowlock.broker.partition.maintenance.IsrShrinkTask;
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.testkit.DiskFaults;
@@ -69,7 +74,7 @@ class PartitionReplicasTest {
             Partition leader, int follower, long brokerEpoch, int leaderEpoch, long offset, long logStart) {
         FollowerSession session = new FollowerSession(follower, brokerEpoch, sim.clock.monotonicNanos());
         leader.owner()
-                .followerFetched(
+                .onFollowerFetch(
                         session,
                         List.of(new PartitionOwner.FollowerFetch(leader, leaderEpoch, offset, logStart)),
                         sim.clock.monotonicNanos(),
@@ -90,7 +95,7 @@ class PartitionReplicasTest {
     }
 
     private static FollowResult at(int leaderEpoch, long offset, int lastEpoch) {
-        return new FollowResult.At(new FetchPosition(leaderEpoch, offset, lastEpoch, 0));
+        return new FollowResult.Continue(new FetchPosition(leaderEpoch, offset, lastEpoch, 0));
     }
 
     private static ByteBuf sent(long baseOffset, int epoch, int records) {
@@ -144,17 +149,17 @@ class PartitionReplicasTest {
         fetched(leader, 2, 20, 1, 0);
         assertThat(sim.proposed).isEmpty();
         fetched(leader, 2, 20, 1, 1);
-        InSyncChange change = new InSyncChange(
+        IsrChange change = new IsrChange(
                 leader.key().id(),
                 1,
                 1,
-                List.of(new InSyncChange.Member(NODE, InSyncChange.Member.UNCHECKED), new InSyncChange.Member(2, 20)));
+                List.of(new IsrChange.Member(NODE, IsrChange.Member.UNCHECKED), new IsrChange.Member(2, 20)));
         assertThat(sim.proposed).containsExactly(change);
         Append all = sim.append(leader, ALL);
         sim.syncAll();
         assertThat(all.outcome).as("while the addition is in flight").isNull();
         sim.owner.execute(
-                () -> leader.inSyncAnswered(change, new InSyncResult.Altered(led(NODE, 1, 2, NODE, 2)), false));
+                () -> leader.onIsrChangeResult(change, new IsrChangeResult.Altered(led(NODE, 1, 2, NODE, 2)), false));
         sim.owner.runAll();
         assertThat(all.outcome).isNull();
         fetched(leader, 2, 20, 1, 2);
@@ -196,8 +201,8 @@ class PartitionReplicasTest {
         sim.minInSyncReplicas = 2;
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         assertThat(sim.proposed).singleElement().satisfies(change -> {
-            assertThat(change.minInSync()).isEqualTo(2);
-            assertThat(change.members()).extracting(InSyncChange.Member::nodeId).containsExactly(NODE, 2);
+            assertThat(change.minIsr()).isEqualTo(2);
+            assertThat(change.members()).extracting(IsrChange.Member::nodeId).containsExactly(NODE, 2);
         });
         // Node 2 left, and may lead next, for the leader has promised to stand still.
         assign(promised(2, List.of(2)));
@@ -206,10 +211,10 @@ class PartitionReplicasTest {
         sim.minInSyncReplicas = 1;
         assign(promised(2, List.of(2)));
         assertThat(leader.view().highWatermark()).isZero();
-        assertThat(sim.proposed.get(sim.proposed.size() - 1).minInSync()).isEqualTo(1);
+        assertThat(sim.proposed.get(sim.proposed.size() - 1).minIsr()).isEqualTo(1);
         PartitionInfo alone = led(NODE, 1, 3, NODE);
-        InSyncChange asked = sim.proposed.get(sim.proposed.size() - 1);
-        sim.owner.execute(() -> leader.inSyncAnswered(asked, new InSyncResult.Altered(alone), false));
+        IsrChange asked = sim.proposed.get(sim.proposed.size() - 1);
+        sim.owner.execute(() -> leader.onIsrChangeResult(asked, new IsrChangeResult.Altered(alone), false));
         sim.owner.runAll();
         assertThat(leader.view().highWatermark()).isEqualTo(1);
     }
@@ -225,7 +230,7 @@ class PartitionReplicasTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                new Standby(minInSync, standby));
+                new EligibleLeaderReplicas(minInSync, standby));
     }
 
     @Test
@@ -245,14 +250,14 @@ class PartitionReplicasTest {
     }
 
     private void check(Partition leader) {
-        leader.owner().checkFollowers(List.of(leader), Duration.ofSeconds(10));
+        leader.owner().checkIsr(List.of(leader), Duration.ofSeconds(10));
         sim.owner.runAll();
     }
 
     @Test
     void roundsLookAtEveryLeaderAndEndWithTheNode() {
         assign(led(NODE, 1, 1, NODE, 2));
-        FollowerRounds rounds = new FollowerRounds(sim.partitions(), () -> Duration.ofSeconds(10), sim.scheduler);
+        IsrShrinkTask rounds = new IsrShrinkTask(sim.partitions(), () -> Duration.ofSeconds(10), sim.scheduler);
         rounds.start();
         sim.pass(Duration.ofSeconds(14));
         assertThat(sim.proposed).isEmpty();
@@ -283,7 +288,7 @@ class PartitionReplicasTest {
     void whoGoesOnFetchingOtherPartitionsAloneLeaves() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         FollowerSession session = fetched(leader, 2, 20, 1, 0);
-        leader.owner().followerLeft(session, List.of(leader), Runnable::run);
+        leader.owner().onFollowerLeft(session, List.of(leader), Runnable::run);
         sim.pass(Duration.ofSeconds(10));
         session.fetched(sim.clock.monotonicNanos());
         check(leader);
@@ -353,8 +358,8 @@ class PartitionReplicasTest {
     @Test
     void whatTheLeaseHeldBackGoesOnSoonAfterItIsBack() {
         Partition leader = assign(led(NODE, 1, 1, NODE));
-        FollowerRounds rounds = new FollowerRounds(sim.partitions(), () -> Duration.ofMinutes(1), sim.scheduler);
-        sim.lease = new LeaseWatch(sim.lease, () -> sim.leaseOf, rounds::lookNow, sim.scheduler);
+        IsrShrinkTask rounds = new IsrShrinkTask(sim.partitions(), () -> Duration.ofMinutes(1), sim.scheduler);
+        sim.lease = new LeaseMonitor(sim.lease, () -> sim.leaseOf, rounds::checkNow, sim.scheduler);
         sim.append(leader, ALL);
         int timers = sim.scheduler.pending();
         sim.leaseHeld = false;
@@ -428,8 +433,8 @@ class PartitionReplicasTest {
         assertThat(records.refCnt()).isZero();
         assertThat(get(fromLeader(follower, 4, Unpooled.EMPTY_BUFFER, 99, 0))).isEqualTo(at(4, 10, 4));
         assertThat(follower.view().highWatermark()).as("within what it has").isEqualTo(10);
-        assertThat(get(fromLeader(follower, 3, sent(10, 3, 1), 99, 0))).isInstanceOf(FollowResult.Over.class);
-        assertThat(get(follower.followerLog().position(5))).isInstanceOf(FollowResult.Over.class);
+        assertThat(get(fromLeader(follower, 3, sent(10, 3, 1), 99, 0))).isInstanceOf(FollowResult.NotFollowing.class);
+        assertThat(get(follower.followerLog().position(5))).isInstanceOf(FollowResult.NotFollowing.class);
     }
 
     @Test
@@ -492,7 +497,7 @@ class PartitionReplicasTest {
                 throw new LinkageError("nothing is missing but in this test");
             }
         });
-        assertThat(get(fromLeader(follower, 4, sent(0, 4, 1), 0, 0))).isEqualTo(new FollowResult.Over());
+        assertThat(get(fromLeader(follower, 4, sent(0, 4, 1), 0, 0))).isEqualTo(new FollowResult.NotFollowing());
         assertThat(follower.view().status()).isEqualTo(PartitionView.Status.OFFLINE);
     }
 
@@ -502,8 +507,8 @@ class PartitionReplicasTest {
         get(fromLeader(follower, 6, Unpooled.copiedBuffer(sent(0, 1, 1), sent(1, 3, 1), sent(2, 5, 1)), 1, 0));
         assertThat(get(follower.followerLog().truncate(6, new EpochEnd(4, 8)))).isEqualTo(at(6, 2, 3));
         assertThat(get(follower.followerLog().truncate(6, new EpochEnd(3, 1)))).isEqualTo(at(6, 1, 1));
-        assertThat(get(follower.followerLog().startOver(6, 7)))
-                .isEqualTo(new FollowResult.At(new FetchPosition(6, 7, -1, 7)));
+        assertThat(get(follower.followerLog().truncateFullyAndStartAt(6, 7)))
+                .isEqualTo(new FollowResult.Continue(new FetchPosition(6, 7, -1, 7)));
     }
 
     /** Another leader, elected without having been in sync, has the log cut while the disk is busy. */

@@ -7,12 +7,15 @@ import static io.rowlock.broker.partition.SimulatedPartitions.batch;
 import static io.rowlock.broker.partition.SimulatedPartitions.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.Standby;
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.broker.partition.storage.GroupCommitDelay;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.DiskEvent;
 import io.rowlock.testkit.DiskFaults;
@@ -119,7 +122,7 @@ class PartitionTest {
         sim.pass(Duration.ofMillis(1));
         sim.sync();
         assertThat(partition.view().highWatermark()).isEqualTo(1);
-        sim.pass(Duration.ofNanos(SyncGathering.WAIT_NANOS_MAX));
+        sim.pass(Duration.ofNanos(GroupCommitDelay.WAIT_NANOS_MAX));
         sim.sync();
         assertThat(partition.view().highWatermark()).isEqualTo(2);
     }
@@ -181,14 +184,14 @@ class PartitionTest {
                 List.of(NODE),
                 List.of(),
                 List.of(),
-                new Standby(1, List.of()));
+                new EligibleLeaderReplicas(1, List.of()));
         sim.assign(topic("t", 1, known));
         assertThat(sim.reported).isEmpty();
 
         sim.die(false);
         sim.start();
         sim.assign(topic("t", 1, known));
-        assertThat(sim.reported).containsOnly(Map.entry(id, ReplicaCondition.SERVED));
+        assertThat(sim.reported).containsOnly(Map.entry(id, ReplicaCondition.ONLINE));
     }
 
     @Test

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.partition.fetch.FetchPosition;
+import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.isr.AlterPartitionManager;
+import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadResult.FetchSlice;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.testkit.SimRandom;
@@ -33,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * be so: what is confirmed is there in every later leader's log, below the high watermark all say the same, a sequence stands
  * there once.
  */
-final class ReplicaSimulation {
+public final class ReplicaSimulation {
 
     private static final int NODES = 3;
     private static final int PRODUCERS = 3;
@@ -41,7 +46,7 @@ final class ReplicaSimulation {
     private static final Duration LAG_MAX = Duration.ofSeconds(1);
 
     /** What happened, to show that it did. */
-    static final class Tally {
+    public static final class Tally {
         int acknowledged;
         int elections;
         int truncations;
@@ -193,7 +198,7 @@ final class ReplicaSimulation {
         node.up = true;
         int life = ++node.life;
         BooleanSupplier alive = () -> node.up && node.life == life;
-        node.sim.proposals = new InSyncChanges(
+        node.sim.proposals = new AlterPartitionManager(
                 node.id,
                 // Timers of a process that died go on here, and must not speak for the next.
                 () -> alive.getAsBoolean() ? node.brokerEpoch : 0,
@@ -242,7 +247,7 @@ final class ReplicaSimulation {
     private void pass(Node node) {
         if (node.up) {
             node.sim.pass(Duration.ofMillis(random.nextInt(1500)));
-            node.sim.owner.execute(() -> node.partition().checkFollowers(LAG_MAX));
+            node.sim.owner.execute(() -> node.partition().checkIsr(LAG_MAX));
             run(node);
         }
     }
@@ -319,7 +324,7 @@ final class ReplicaSimulation {
             run(node);
         } else if (step.isDone()) {
             node.step = null;
-            if (step.join() instanceof FollowResult.At at) {
+            if (step.join() instanceof FollowResult.Continue at) {
                 ask(node, at.position(), view.leader());
                 if (random.chance(600)) {
                     deliver();
@@ -376,7 +381,7 @@ final class ReplicaSimulation {
             long before = leader.partition().view().highWatermark();
             leader.partition()
                     .owner()
-                    .followerFetched(
+                    .onFollowerFetch(
                             new FollowerSession(follower.id, brokerEpoch, leader.sim.clock.monotonicNanos()),
                             List.of(new PartitionOwner.FollowerFetch(
                                     leader.partition(), from.leaderEpoch(), from.offset(), from.logStartOffset())),
@@ -429,7 +434,7 @@ final class ReplicaSimulation {
                 // Another leader is asked by now, and this one's connection still brings what it had to say.
                 CompletableFuture<FollowResult> late = effect.get();
                 run(follower);
-                assertThat(late).isCompletedWithValue(new FollowResult.Over());
+                assertThat(late).isCompletedWithValue(new FollowResult.NotFollowing());
             }
         });
     }

@@ -4,26 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.FixedRandom;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.partition.cleaner.CleanerSettings;
+import io.rowlock.broker.partition.cleaner.LogCleaner;
+import io.rowlock.broker.partition.isr.IsrChangeSender;
+import io.rowlock.broker.partition.maintenance.Checkpointer;
+import io.rowlock.broker.partition.maintenance.RetentionTask;
+import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.reporting.RetentionReporter;
+import io.rowlock.broker.partition.storage.DiskReserve;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.broker.partition.storage.LogLoadingProgress;
+import io.rowlock.broker.partition.storage.SegmentFileDeleter;
+import io.rowlock.broker.partition.storage.UnsyncedAckGate;
 import io.rowlock.log.LogConfig;
-import io.rowlock.log.LogDirectory;
 import io.rowlock.log.LogEnvironment;
-import io.rowlock.log.ProducerStateConfig;
-import io.rowlock.log.RetentionConfig;
 import io.rowlock.log.compaction.CompactionConfig;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordBatchValidator;
-import io.rowlock.protocol.record.RecordsValidator;
+import io.rowlock.protocol.record.RecordContentValidator;
 import io.rowlock.protocol.record.TimestampBounds;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.SimClock;
@@ -54,60 +67,59 @@ public final class SimulatedPartitions {
 
     static final int LOG_THREADS = 4;
 
-    static final FlushPolicy FSYNC = FlushPolicy.of(Durability.FSYNC, Long.MAX_VALUE, Long.MAX_VALUE);
-    static final FlushPolicy ASYNC = FlushPolicy.of(Durability.ASYNC, Long.MAX_VALUE, Long.MAX_VALUE);
-    static final int NODE = 1;
-    static final Path ROOT = Path.of("/data");
-    static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
-    static final Duration RETENTION_INTERVAL = Duration.ofMinutes(5);
-    static final short ALL = PartitionAppend.ACKS_ALL;
+    public static final FlushPolicy FSYNC = FlushPolicy.of(Durability.FSYNC, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final FlushPolicy ASYNC = FlushPolicy.of(Durability.ASYNC, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final int NODE = 1;
+    public static final Path ROOT = Path.of("/data");
+    public static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
+    public static final Duration RETENTION_INTERVAL = Duration.ofMinutes(5);
+    public static final short ALL = PartitionAppend.ACKS_ALL;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    final SimDisk disk = new SimDisk(1);
-    final SimClock clock = new SimClock();
-    final SimScheduler scheduler = new SimScheduler(clock);
-    final SimOwner owner = new SimOwner();
-    final ArrayDeque<Runnable> syncs = new ArrayDeque<>();
+    public final SimDisk disk = new SimDisk(1);
+    public final SimClock clock = new SimClock();
+    public final SimScheduler scheduler = new SimScheduler(clock);
+    public final SimOwner owner = new SimOwner();
+    public final ArrayDeque<Runnable> syncs = new ArrayDeque<>();
     private final SimRandom random = new SimRandom(2);
     private final List<Append> appends = new ArrayList<>();
 
     /** Hears what partitions keep. */
-    MetadataStore store = new InMemoryMetadataStore(clock, new FixedRandom());
+    public MetadataStore store = new InMemoryMetadataStore(clock, new FixedRandom());
 
     int nodeId = NODE;
-    boolean leaseHeld = true;
+    public boolean leaseHeld = true;
     /** The broker epoch whose lease that is; images that have no nodes are of none. */
     long leaseOf = -1;
 
     LongPredicate lease = brokerEpoch -> leaseHeld && brokerEpoch == leaseOf;
 
     /** What leaders asked for, in order. */
-    final List<InSyncChange> proposed = new ArrayList<>();
+    final List<IsrChange> proposed = new ArrayList<>();
 
-    InSyncProposals proposals = (partition, change) -> proposed.add(change);
+    public IsrChangeSender proposals = (partition, change) -> proposed.add(change);
 
     /** What was last said of replicas. */
     final Map<PartitionId, ReplicaCondition> reported = new HashMap<>();
 
-    FlushPolicy policy = FSYNC;
+    public FlushPolicy policy = FSYNC;
     int minInSyncReplicas = 1;
-    int segmentBytes = 1 << 20;
+    public int segmentBytes = 1 << 20;
 
-    @Nullable
-    CompactionConfig compaction;
+    public @Nullable CompactionConfig compaction;
 
-    CleanerSettings cleanerSettings =
+    public CleanerSettings cleanerSettings =
             new CleanerSettings(1, 1 << 20, 0.9, 4096, Double.MAX_VALUE, Duration.ofSeconds(15));
 
     /** Where the cleaner has its secrets from. */
-    RandomSource cleanerRandom = new SimRandom(3);
+    public RandomSource cleanerRandom = new SimRandom(3);
 
     /** What the cleaner's thread has to do. */
-    final ArrayDeque<Runnable> cleanerTasks = new ArrayDeque<>();
+    public final ArrayDeque<Runnable> cleanerTasks = new ArrayDeque<>();
 
-    long diskReserveBytes;
-    RetentionConfig retention = RetentionConfig.KEEP_ALL;
+    public long diskReserveBytes;
+    public RetentionConfig retention = RetentionConfig.KEEP_ALL;
     /** Runs in the middle of it when a topic is assigned: as another thread might come. */
     Runnable whenAssigned = () -> {};
 
@@ -115,23 +127,22 @@ public final class SimulatedPartitions {
     Executor diskPool = Runnable::run;
 
     /** What opens and closes logs. */
-    Executor logPool = Runnable::run;
+    public Executor logPool = Runnable::run;
 
     private @Nullable LogDirectory directory;
-    private @Nullable Partitions partitions;
+    private @Nullable ReplicaManager partitions;
     private @Nullable Checkpointer checkpointer;
     private @Nullable LogCleaner cleaner;
     private @Nullable DiskReserve reserve;
-    private @Nullable LogStarts logStarts;
-    private @Nullable RetentionRounds rounds;
+    private @Nullable LogStartOffsetManager logStarts;
+    private @Nullable RetentionTask rounds;
     private MetadataImage image = MetadataImage.EMPTY;
 
     /** What became of an append: at most one outcome. */
-    static final class Append {
+    public static final class Append {
         final ByteBuf records;
 
-        @Nullable
-        AppendOutcome outcome;
+        public @Nullable AppendOutcome outcome;
 
         Append(ByteBuf records) {
             this.records = records;
@@ -147,17 +158,17 @@ public final class SimulatedPartitions {
     public void start() throws IOException {
         disk.useClock(clock);
         LogDirectory opened = LogDirectory.open(new LogEnvironment(disk, clock, random), ROOT);
-        PartitionLogs logs = new PartitionLogs(
+        PartitionLogManager logs = new PartitionLogManager(
                 opened,
                 task -> logPool.execute(task),
                 LOG_THREADS,
                 new ProducerStateConfig(60_000, 100),
-                new OpeningProgress(clock, scheduler));
+                new LogLoadingProgress(clock, scheduler));
         DiskReserve freshReserve = new DiskReserve(disk, ROOT, diskReserveBytes, clock, scheduler, Runnable::run);
         freshReserve.start();
         reserve = freshReserve;
-        FileDeletions files = new FileDeletions(scheduler, Runnable::run);
-        LogStarts starts = new LogStarts(logs, task -> diskPool.execute(task), files);
+        SegmentFileDeleter files = new SegmentFileDeleter(scheduler, Runnable::run);
+        LogStartOffsetManager starts = new LogStartOffsetManager(logs, task -> diskPool.execute(task), files);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 nodeId,
                 syncs::add,
@@ -166,14 +177,14 @@ public final class SimulatedPartitions {
                 proposals,
                 reported::put,
                 starts,
-                new ReplicaFigures(),
-                new UnsyncedAcks(opened, Durability.FSYNC, task -> logPool.execute(task)));
-        Partitions fresh = new Partitions(
+                new ReplicaMetrics(),
+                new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)));
+        ReplicaManager fresh = new ReplicaManager(
                 environment, List.of(new PartitionOwner(owner, clock, scheduler, scheduler)), logs, topic -> {
                     whenAssigned.run();
                     return new PartitionSettings(
                             new RecordBatchValidator(1 << 20),
-                            new RecordsValidator(
+                            new RecordContentValidator(
                                     1 << 20,
                                     new TimestampBounds(TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE),
                                     compaction != null,
@@ -194,7 +205,7 @@ public final class SimulatedPartitions {
         fromNow.start();
         checkpointer = fromNow;
         logStarts = starts;
-        rounds = new RetentionRounds(
+        rounds = new RetentionTask(
                 fresh,
                 opened,
                 starts,
@@ -205,11 +216,11 @@ public final class SimulatedPartitions {
                 RETENTION_INTERVAL);
     }
 
-    LogStarts logStarts() {
+    public LogStartOffsetManager logStarts() {
         return Objects.requireNonNull(logStarts);
     }
 
-    RetentionRounds retentionRounds() {
+    public RetentionTask retentionRounds() {
         return Objects.requireNonNull(rounds);
     }
 
@@ -219,7 +230,7 @@ public final class SimulatedPartitions {
     }
 
     /** The process dies; with {@code power} everything that was not synced is in doubt. */
-    void die(boolean power) {
+    public void die(boolean power) {
         Objects.requireNonNull(checkpointer).stop();
         Objects.requireNonNull(reserve).stop();
         retentionRounds().stop();
@@ -233,11 +244,11 @@ public final class SimulatedPartitions {
         }
     }
 
-    LogCleaner cleaner() {
+    public LogCleaner cleaner() {
         return Objects.requireNonNull(cleaner);
     }
 
-    public Partitions partitions() {
+    public ReplicaManager partitions() {
         return Objects.requireNonNull(partitions);
     }
 
@@ -245,12 +256,12 @@ public final class SimulatedPartitions {
         return image;
     }
 
-    LogDirectory directory() {
+    public LogDirectory directory() {
         return Objects.requireNonNull(directory);
     }
 
     /** A topic of one partition, led by this node alone. */
-    static TopicInfo topic(String name, int id, int leaderEpoch) {
+    public static TopicInfo topic(String name, int id, int leaderEpoch) {
         return topic(name, id, new PartitionInfo(0, NODE, leaderEpoch, 0, List.of(NODE), List.of(NODE)));
     }
 
@@ -259,7 +270,7 @@ public final class SimulatedPartitions {
     }
 
     /** The metadata says so, and the owner hears of it when it runs. */
-    void announce(TopicInfo... topics) {
+    public void announce(TopicInfo... topics) {
         List<TopicInfo> told = Arrays.stream(topics).map(this::withSettings).toList();
         apply(new MetadataDelta(image.version() + 1, false, "c", List.of(), told, Set.of()));
     }
@@ -274,7 +285,7 @@ public final class SimulatedPartitions {
                 Map.of("here", policy + " " + logConfig() + " " + compaction + " " + minInSyncReplicas));
     }
 
-    void announceDeletion(TopicInfo topic) {
+    public void announceDeletion(TopicInfo topic) {
         apply(new MetadataDelta(image.version() + 1, false, "c", List.of(), List.of(), Set.of(topic.id())));
     }
 
@@ -293,7 +304,7 @@ public final class SimulatedPartitions {
     }
 
     /** Hands an append over to the owner, which does not run yet. */
-    Append handOver(Partition partition, int acks, ByteBuf records) {
+    public Append handOver(Partition partition, int acks, ByteBuf records) {
         Append append = new Append(records);
         appends.add(append);
         long deadline = clock.monotonicNanos() + TIMEOUT.toNanos();
@@ -302,32 +313,32 @@ public final class SimulatedPartitions {
         return append;
     }
 
-    Append append(Partition partition, int acks, ByteBuf records) {
+    public Append append(Partition partition, int acks, ByteBuf records) {
         Append append = handOver(partition, acks, records);
         owner.runAll();
         return append;
     }
 
-    Append append(Partition partition, int acks) {
+    public Append append(Partition partition, int acks) {
         return append(partition, acks, batch(1));
     }
 
     /** Runs the sync that waits, of which there must be one. */
-    void sync() {
+    public void sync() {
         assertThat(syncs).as("one sync at a time").hasSize(1);
         syncs.remove().run();
         owner.runAll();
     }
 
     /** Runs syncs until none is wanted. */
-    void syncAll() {
+    public void syncAll() {
         while (!syncs.isEmpty()) {
             sync();
         }
     }
 
     /** Does what the cleaner's thread has to do, and what that makes the owner do. */
-    void clean() {
+    public void clean() {
         for (int tasks = 0; !cleanerTasks.isEmpty(); tasks++) {
             assertThat(tasks).as("it comes to rest").isLessThan(10_000);
             cleanerTasks.remove().run();
@@ -336,7 +347,7 @@ public final class SimulatedPartitions {
     }
 
     /** Time passes, and the owner does what that brings. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         long until = clock.monotonicNanos() + time.toNanos();
         for (Long due = scheduler.nextDueNanos(); due != null && due <= until; due = scheduler.nextDueNanos()) {
             scheduler.advance(Duration.ofNanos(due - clock.monotonicNanos()));
@@ -345,7 +356,7 @@ public final class SimulatedPartitions {
         scheduler.advance(Duration.ofNanos(until - clock.monotonicNanos()));
     }
 
-    void assertNoBufferLeaks() {
+    public void assertNoBufferLeaks() {
         assertThat(appends)
                 .allSatisfy(append -> assertThat(append.records.refCnt()).isZero());
     }
@@ -358,12 +369,12 @@ public final class SimulatedPartitions {
         }
     }
 
-    static ByteBuf batch(int records) {
+    public static ByteBuf batch(int records) {
         return fill(new RecordBatchBuilder(CompressionType.NONE), records);
     }
 
     /** One record with a key and a value of its own, or a tombstone. */
-    static ByteBuf keyed(String key, @Nullable String value) {
+    public static ByteBuf keyed(String key, @Nullable String value) {
         return new RecordBatchBuilder(CompressionType.NONE)
                 .add(
                         SimClock.START_MILLIS,
@@ -372,7 +383,7 @@ public final class SimulatedPartitions {
                 .build();
     }
 
-    static ByteBuf batch(long producerId, int sequence) {
+    public static ByteBuf batch(long producerId, int sequence) {
         return fill(new RecordBatchBuilder(CompressionType.NONE).producer(producerId, (short) 0, sequence), 1);
     }
 

@@ -1,19 +1,19 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentResult;
-import io.rowlock.broker.cluster.Recovering;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.broker.cluster.Standby;
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentResult;
+import io.rowlock.broker.cluster.store.RecoveryAssignment;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.testkit.SimRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,17 +29,17 @@ import java.util.function.IntPredicate;
  * What a cluster agrees on about one partition with the replicas 1, 2 and 3, by the rules of elections. Questions wait until they are
  * dealt with, answers get lost, and a question that seemed lost may be dealt with later.
  */
-final class SimulatedStore {
+public final class SimulatedStore {
 
     private record Question(
             int node,
             long brokerEpoch,
-            InSyncChange change,
+            IsrChange change,
             BooleanSupplier alive,
-            CompletableFuture<List<InSyncResult>> answer) {
+            CompletableFuture<List<IsrChangeResult>> answer) {
 
         /** Nobody hears an answer in a process that died. */
-        void complete(InSyncResult result) {
+        void complete(IsrChangeResult result) {
             if (alive.getAsBoolean()) {
                 answer.complete(List.of(result));
             }
@@ -54,7 +54,7 @@ final class SimulatedStore {
     private long epochs;
     private PartitionInfo now = new PartitionInfo(0, 1, 0, 0, List.of(1, 2, 3), List.of(1, 2, 3));
 
-    SimulatedStore(SimRandom random, ReplicaSimulation.Tally tally) {
+    public SimulatedStore(SimRandom random, ReplicaSimulation.Tally tally) {
         this.random = random;
         this.tally = tally;
     }
@@ -74,7 +74,7 @@ final class SimulatedStore {
         boolean orphan = now.leader() < 0 && now.inSyncReplicas().contains(node);
         if (now.leader() == node || orphan) {
             now = now.withLeader(node, now.inSyncReplicas());
-        } else if (now.leader() < 0 && now.standby().replicas().contains(node)) {
+        } else if (now.leader() < 0 && now.elr().replicas().contains(node)) {
             leadFromStandby(node);
         }
         return epochs;
@@ -96,7 +96,7 @@ final class SimulatedStore {
         List<Integer> inSync = others.isEmpty() ? now.inSyncReplicas() : others;
         if (now.leader() == node) {
             int next = firstThatLives(others, alive);
-            int standby = firstThatLives(now.standby().replicas(), alive);
+            int standby = firstThatLives(now.elr().replicas(), alive);
             if (next < 0 && standby >= 0) {
                 leadFromStandby(standby);
             } else {
@@ -104,7 +104,7 @@ final class SimulatedStore {
                 now = now.withLeader(next, next < 0 ? now.inSyncReplicas() : inSync);
             }
         } else if (wasMember) {
-            now = now.withInSync(inSync);
+            now = now.withIsr(inSync);
         }
         return true;
     }
@@ -117,35 +117,35 @@ final class SimulatedStore {
     }
 
     /** @param alive whether the process that asks still lives */
-    LeadershipStore asSeenBy(int node, BooleanSupplier alive) {
+    public LeadershipStore asSeenBy(int node, BooleanSupplier alive) {
         return new LeadershipStore() {
             @Override
-            public CompletionStage<List<InSyncResult>> alterInSync(
-                    int nodeId, long brokerEpoch, List<InSyncChange> changes) {
-                CompletableFuture<List<InSyncResult>> answer = new CompletableFuture<>();
+            public CompletionStage<List<IsrChangeResult>> alterIsr(
+                    int nodeId, long brokerEpoch, List<IsrChange> changes) {
+                CompletableFuture<List<IsrChangeResult>> answer = new CompletableFuture<>();
                 questions.add(new Question(node, brokerEpoch, changes.get(0), alive, answer));
                 return answer;
             }
 
             @Override
-            public CompletionStage<Set<Integer>> deposeLapsed(int nodeId, long brokerEpoch) {
+            public CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch) {
                 throw new UnsupportedOperationException();
             }
 
             @Override
-            public CompletionStage<Boolean> testifyRefused(
+            public CompletionStage<Boolean> reportConnectionRefused(
                     int witness, long witnessEpoch, int refusing, long refusingEpoch) {
                 throw new UnsupportedOperationException();
             }
 
             @Override
-            public CompletionStage<Integer> testifySilent(
+            public CompletionStage<Integer> reportUnresponsive(
                     int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard) {
                 throw new UnsupportedOperationException();
             }
 
             @Override
-            public CompletionStage<Long> handOver(int nodeId, long brokerEpoch) {
+            public CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch) {
                 throw new UnsupportedOperationException();
             }
 
@@ -167,7 +167,7 @@ final class SimulatedStore {
             }
 
             @Override
-            public CompletionStage<Recovering> recovering(int nodeId, long brokerEpoch) {
+            public CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch) {
                 throw new UnsupportedOperationException();
             }
 
@@ -177,7 +177,7 @@ final class SimulatedStore {
             }
 
             @Override
-            public CompletionStage<Void> report(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
+            public CompletionStage<Void> reportLogEnds(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
                 throw new UnsupportedOperationException();
             }
         };
@@ -224,16 +224,16 @@ final class SimulatedStore {
         return brokerEpochs.getOrDefault(node, -1L);
     }
 
-    private InSyncResult decide(Question question) {
-        InSyncChange change = question.change();
+    private IsrChangeResult decide(Question question) {
+        IsrChange change = question.change();
         if (now.leader() != question.node()
                 || now.leaderEpoch() != change.leaderEpoch()
                 || fenced.contains(question.node())
                 || epochOf(question.node()) != question.brokerEpoch()) {
-            return new InSyncResult.Refused(InSyncResult.Reason.NOT_LEADER, now);
+            return new IsrChangeResult.Rejected(IsrChangeResult.Reason.NOT_LEADER, now);
         }
         if (now.partitionEpoch() != change.partitionEpoch()) {
-            return new InSyncResult.Refused(InSyncResult.Reason.STALE, now);
+            return new IsrChangeResult.Rejected(IsrChangeResult.Reason.STALE, now);
         }
         boolean eligible = change.members().stream()
                 .allMatch(member -> now.inSyncReplicas().contains(member.nodeId())
@@ -242,14 +242,12 @@ final class SimulatedStore {
                                 // A lease may be late, and renewed afterwards.
                                 && !random.chance(200)));
         if (!eligible) {
-            return new InSyncResult.Refused(InSyncResult.Reason.INELIGIBLE, now);
+            return new IsrChangeResult.Rejected(IsrChangeResult.Reason.INELIGIBLE, now);
         }
         tally.inSyncChanges++;
-        now = promising(change.minInSync())
-                .withInSync(change.members().stream()
-                        .map(InSyncChange.Member::nodeId)
-                        .toList());
-        return new InSyncResult.Altered(now);
+        now = promising(change.minIsr())
+                .withIsr(change.members().stream().map(IsrChange.Member::nodeId).toList());
+        return new IsrChangeResult.Altered(now);
     }
 
     private PartitionInfo promising(int minInSync) {
@@ -263,6 +261,6 @@ final class SimulatedStore {
                 List.of(),
                 List.of(),
                 List.of(),
-                new Standby(minInSync, now.standby().replicas()));
+                new EligibleLeaderReplicas(minInSync, now.elr().replicas()));
     }
 }

@@ -17,7 +17,7 @@ class FetcherLimitsTest {
         BrokerSettings settings =
                 BrokerSettings.of(Map.of("replica.fetch.response.max.bytes", Integer.toString(responseMaxBytes)));
         int records = FetcherLimits.of(settings.replication()).responseMaxBytes();
-        assertThat(FetcherLimits.answerBytesMax(settings))
+        assertThat(FetcherLimits.responseBytesMax(settings))
                 .isGreaterThan(records)
                 .isLessThanOrEqualTo(ConnectionLimits.FRAME_BYTES_LIMIT);
     }

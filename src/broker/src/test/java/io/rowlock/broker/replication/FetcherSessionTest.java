@@ -1,15 +1,15 @@
 package io.rowlock.broker.replication;
 
-import static io.rowlock.broker.replication.FetcherSession.GATHERING_NANOS;
+import static io.rowlock.broker.replication.FetcherSession.LINGER_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.partition.FetchPosition;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.fetch.FetchPosition;
 import io.rowlock.broker.replication.FetcherSession.Outcome;
-import io.rowlock.broker.replication.FetcherSession.Turn;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.replication.FetcherSession.SendTime;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
@@ -79,16 +79,16 @@ class FetcherSessionTest {
     }
 
     private FetchRequest next() {
-        assertThat(session.turn(now)).isEqualTo(new Turn.Now());
-        return session.next();
+        assertThat(session.nextSendTime(now)).isEqualTo(new SendTime.Now());
+        return session.nextRequest();
     }
 
-    private List<LeaderNews> answer(PartitionData... partitions) {
-        return ((Outcome.News) session.answered(response(partitions), now)).news();
+    private List<FetchPartitionResult> answer(PartitionData... partitions) {
+        return ((Outcome.Results) session.onResponse(response(partitions), now)).results();
     }
 
     private void assertWaits() {
-        assertThat(session.turn(now)).isEqualTo(new Turn.Wait());
+        assertThat(session.nextSendTime(now)).isEqualTo(new SendTime.Wait());
     }
 
     /** Follows partitions 0 up to {@code count}, and has one request wait for news. */
@@ -122,7 +122,7 @@ class FetcherSessionTest {
         assertThat(asked.partitionMaxBytes()).isEqualTo(400);
         assertWaits();
 
-        assertThat(answer(data(0, 0))).containsExactly(new LeaderNews.Progress(id(0), 3, 1));
+        assertThat(answer(data(0, 0))).containsExactly(new FetchPartitionResult.Progress(id(0), 3, 1));
         FetchRequest second = next();
         assertThat(second.sessionId()).isEqualTo(SESSION);
         assertThat(second.sessionEpoch()).isEqualTo(1);
@@ -138,13 +138,13 @@ class FetcherSessionTest {
     void doesNotAcknowledgeWhatIsNotConfirmedAndGoesOnWithTheOthers() {
         begin(2);
         answer(data(0, 100));
-        assertThat(session.turn(now)).isEqualTo(new Turn.At(now + GATHERING_NANOS));
-        now += GATHERING_NANOS;
+        assertThat(session.nextSendTime(now)).isEqualTo(new SendTime.At(now + LINGER_NANOS));
+        now += LINGER_NANOS;
         assertThat(named(next())).isEmpty();
         assertWaits();
 
-        session.settled(100);
-        session.moved(id(0), at(4), now);
+        session.onProcessed(100);
+        session.resumeAt(id(0), at(4), now);
         FetchRequest acknowledging = next();
         assertThat(named(acknowledging)).containsExactly(0);
         assertThat(acknowledging.topics().get(0).partitions().get(0).fetchOffset())
@@ -155,17 +155,17 @@ class FetcherSessionTest {
     @Test
     void saysWhereALogBeginsNowButNotWhatIsNotConfirmed() {
         begin(2);
-        session.beginsAt(id(0), 0, now);
+        session.updateLogStart(id(0), 0, now);
         assertWaits();
-        session.beginsAt(id(0), 7, now);
+        session.updateLogStart(id(0), 7, now);
         FetchRequest later = next();
         assertThat(named(later)).containsExactly(0);
         assertThat(later.topics().get(0).partitions().get(0).logStartOffset()).isEqualTo(7);
         answer(data(1, 10));
         answer();
-        now += FetcherSession.GATHERING_NANOS;
+        now += FetcherSession.LINGER_NANOS;
         next();
-        session.beginsAt(id(1), 7, now);
+        session.updateLogStart(id(1), 7, now);
         assertWaits();
     }
 
@@ -173,10 +173,10 @@ class FetcherSessionTest {
     void waitsForNothingWhileAllThatItFollowsIsBeingWritten() {
         begin(1);
         answer(data(0, 100));
-        now += GATHERING_NANOS;
+        now += LINGER_NANOS;
         assertWaits();
-        session.settled(100);
-        session.moved(id(0), at(4), now);
+        session.onProcessed(100);
+        session.resumeAt(id(0), at(4), now);
         assertThat(named(next())).containsExactly(0);
     }
 
@@ -184,17 +184,17 @@ class FetcherSessionTest {
     void gathersWhatIsConfirmedWhileOthersAreUnderWay() {
         begin(4);
         answer(data(0, 10), data(1, 10), data(2, 10));
-        session.settled(10);
-        session.moved(id(0), at(4), now);
+        session.onProcessed(10);
+        session.resumeAt(id(0), at(4), now);
         long since = now;
-        now += GATHERING_NANOS - 1;
-        session.settled(10);
-        session.moved(id(1), at(4), now);
-        assertThat(session.turn(now)).isEqualTo(new Turn.At(since + GATHERING_NANOS));
+        now += LINGER_NANOS - 1;
+        session.onProcessed(10);
+        session.resumeAt(id(1), at(4), now);
+        assertThat(session.nextSendTime(now)).isEqualTo(new SendTime.At(since + LINGER_NANOS));
         now += 1;
         assertThat(named(next())).containsExactly(0, 1);
-        session.settled(10);
-        session.moved(id(2), at(4), now);
+        session.onProcessed(10);
+        session.resumeAt(id(2), at(4), now);
         assertThat(named(next())).as("nothing is under way any more").containsExactly(2);
         assertWaits();
     }
@@ -215,14 +215,14 @@ class FetcherSessionTest {
     void asksForNoMoreThanThereIsRoomFor() {
         begin(3);
         answer(data(0, 400), data(1, 599));
-        now += GATHERING_NANOS;
+        now += LINGER_NANOS;
         FetchRequest little = next();
         assertThat(little.maxBytes()).isEqualTo(1);
         assertThat(little.maxWaitMs()).isEqualTo(500);
         answer(data(2, 1));
-        now += GATHERING_NANOS;
+        now += LINGER_NANOS;
         session.follow(id(3), at(0), now);
-        now += GATHERING_NANOS;
+        now += LINGER_NANOS;
         FetchRequest none = next();
         assertThat(none.maxBytes()).isZero();
         assertThat(none.maxWaitMs())
@@ -231,9 +231,9 @@ class FetcherSessionTest {
         assertThat(none.minBytes()).isZero();
         answer(data(3, 0));
         assertWaits();
-        session.settled(400);
-        assertThat(session.turn(now + GATHERING_NANOS)).isEqualTo(new Turn.Now());
-        assertThat(session.next().maxBytes()).isEqualTo(400);
+        session.onProcessed(400);
+        assertThat(session.nextSendTime(now + LINGER_NANOS)).isEqualTo(new SendTime.Now());
+        assertThat(session.nextRequest().maxBytes()).isEqualTo(400);
     }
 
     @Test
@@ -254,9 +254,9 @@ class FetcherSessionTest {
     void anAnswerToARequestBeforeTheOneThatNamedItTellsAtMostHowFarOthersAre() {
         begin(2);
         // Dealt with before the answer that told of it left the session: named again while an older request waits.
-        session.moved(id(0), at(3), now);
+        session.resumeAt(id(0), at(3), now);
         next();
-        assertThat(answer(data(0, 0))).containsExactly(new LeaderNews.Progress(id(0), 3, 1));
+        assertThat(answer(data(0, 0))).containsExactly(new FetchPartitionResult.Progress(id(0), 3, 1));
         assertThat(answer(data(0, 10))).hasSize(1);
     }
 
@@ -290,10 +290,10 @@ class FetcherSessionTest {
                         data(1, 0).setErrorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()),
                         data(2, 0).setErrorCode(ErrorCode.FENCED_LEADER_EPOCH.code())))
                 .containsExactly(
-                        new LeaderNews.Diverged(id(0), new EpochEnd(4, 2)),
-                        new LeaderNews.OutOfRange(id(1), 1),
-                        new LeaderNews.Failed(id(2), ErrorCode.FENCED_LEADER_EPOCH));
-        now += GATHERING_NANOS;
+                        new FetchPartitionResult.Diverged(id(0), new EpochEnd(4, 2)),
+                        new FetchPartitionResult.OutOfRange(id(1), 1),
+                        new FetchPartitionResult.Failed(id(2), ErrorCode.FENCED_LEADER_EPOCH));
+        now += LINGER_NANOS;
         assertWaits();
     }
 
@@ -304,17 +304,17 @@ class FetcherSessionTest {
     void beginsAnotherSessionWhereTheLeaderKnowsItNoMore(ErrorCode error) {
         begin(3);
         answer(data(2, 10));
-        now += GATHERING_NANOS;
+        now += LINGER_NANOS;
         next();
-        assertThat(session.answered(failed(error), now)).isEqualTo(new Outcome.SessionOver());
-        now += GATHERING_NANOS;
+        assertThat(session.onResponse(failed(error), now)).isEqualTo(new Outcome.SessionLost());
+        now += LINGER_NANOS;
         FetchRequest full = next();
         assertThat(full.sessionEpoch()).isZero();
         assertThat(full.sessionId()).as("for the leader to end").isEqualTo(SESSION);
         assertThat(named(full)).as("all but the one that is being written").containsExactly(0, 1);
         answer();
-        session.settled(10);
-        session.moved(id(2), at(4), now);
+        session.onProcessed(10);
+        session.resumeAt(id(2), at(4), now);
         assertThat(named(next())).containsExactly(2);
     }
 
@@ -323,17 +323,17 @@ class FetcherSessionTest {
         begin(1);
         session.follow(id(1), at(0), now);
         next();
-        session.answered(failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND), now);
+        session.onResponse(failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND), now);
         assertWaits();
-        session.answered(failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND), now);
+        session.onResponse(failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND), now);
         assertThat(named(next())).containsExactly(0, 1);
     }
 
     @Test
     void aRefusalIsToldAndBeginsAnew() {
         begin(1);
-        assertThat(session.answered(failed(ErrorCode.STALE_BROKER_EPOCH), now))
-                .isEqualTo(new Outcome.Refused(ErrorCode.STALE_BROKER_EPOCH));
+        assertThat(session.onResponse(failed(ErrorCode.STALE_BROKER_EPOCH), now))
+                .isEqualTo(new Outcome.Rejected(ErrorCode.STALE_BROKER_EPOCH));
         assertThat(named(next())).containsExactly(0);
     }
 
@@ -341,7 +341,7 @@ class FetcherSessionTest {
     void namesEverythingEachTimeWhereTheLeaderHasNoRoomForASession() {
         session.follow(id(0), at(0), now);
         next();
-        session.answered(response(data(0, 0)).setSessionId(0), now);
+        session.onResponse(response(data(0, 0)).setSessionId(0), now);
         FetchRequest again = next();
         assertThat(again.sessionEpoch()).isZero();
         assertThat(again.maxWaitMs()).as("it would be asked in a circle").isEqualTo(500);
@@ -352,8 +352,8 @@ class FetcherSessionTest {
     void beginsAnewOnAnotherConnection() {
         begin(2);
         answer(data(1, 10));
-        session.lost(now);
-        now += GATHERING_NANOS;
+        session.onDisconnect(now);
+        now += LINGER_NANOS;
         FetchRequest full = next();
         assertThat(full.sessionId()).isZero();
         assertThat(full.sessionEpoch()).isZero();
@@ -362,11 +362,11 @@ class FetcherSessionTest {
 
     @Test
     void namesNoMoreAtOnceThanALeaderTakes() {
-        for (int i = 0; i < FetcherSession.NAMED_MAX + 1; i++) {
+        for (int i = 0; i < FetcherSession.PARTITIONS_PER_REQUEST_MAX + 1; i++) {
             session.follow(id(i), at(0), now);
         }
-        assertThat(named(next())).hasSize(FetcherSession.NAMED_MAX);
+        assertThat(named(next())).hasSize(FetcherSession.PARTITIONS_PER_REQUEST_MAX);
         answer();
-        assertThat(named(next())).containsExactly(FetcherSession.NAMED_MAX);
+        assertThat(named(next())).containsExactly(FetcherSession.PARTITIONS_PER_REQUEST_MAX);
     }
 }

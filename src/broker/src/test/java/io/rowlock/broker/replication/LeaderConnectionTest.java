@@ -2,17 +2,16 @@ package io.rowlock.broker.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.Endpoint;
 import io.rowlock.broker.cluster.FixedRandom;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.ManualTime;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PeerWatch;
-import io.rowlock.broker.partition.ReplicationThrottle;
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerNetwork;
-import io.rowlock.net.PeerUnreachableException;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.election.PeerObserver;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import java.time.Duration;
@@ -82,43 +81,43 @@ class LeaderConnectionTest {
     private final ManualTime time = new ManualTime();
     private final FixedRandom random = new FixedRandom();
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(time, random);
-    private final ClusterMetadata metadata = new ClusterMetadata(store, time, time, Duration.ofMillis(100));
+    private final MetadataCache metadata = new MetadataCache(store, time, time, Duration.ofMillis(100));
     private final Way way = new Way();
     private final List<Integer> refused = new ArrayList<>();
     private final List<Integer> connected = new ArrayList<>();
-    private final PeerWatch watch = new PeerWatch() {
+    private final PeerObserver watch = new PeerObserver() {
         @Override
-        public void connected(int nodeId) {
+        public void onConnected(int nodeId) {
             connected.add(nodeId);
         }
 
         @Override
-        public void refused(int nodeId) {
+        public void onConnectionRefused(int nodeId) {
             refused.add(nodeId);
         }
 
         @Override
-        public void heard(int nodeId) {}
+        public void onResponse(int nodeId) {}
 
         @Override
-        public boolean isToBeHeard(int nodeId) {
+        public boolean needsConnection(int nodeId) {
             return false;
         }
 
         @Override
-        public boolean isInDoubt() {
+        public boolean needsMembershipProbe() {
             return false;
         }
 
         @Override
-        public void judged(int nodeId, boolean member) {}
+        public void onMembershipResponse(int nodeId, boolean member) {}
     };
     private final ReplicationThrottle throttle =
             new ReplicationThrottle("none", () -> Long.MAX_VALUE, metadata::image, 1, time);
     private final List<String> events = new ArrayList<>();
     private final LeaderConnection connection = new LeaderConnection(
             LEADER,
-            new Surroundings(1, () -> 1, metadata::image, () -> {}, watch, way, time, time, random, LIMITS, throttle),
+            new FetcherContext(1, () -> 1, metadata::image, () -> {}, watch, way, time, time, random, LIMITS, throttle),
             Runnable::run,
             () -> events.add("connected"),
             () -> events.add("lost"));
@@ -141,20 +140,20 @@ class LeaderConnectionTest {
     @Test
     void connectsToWhereTheLeaderServesItsPeers() {
         register(7);
-        connection.want();
-        connection.want();
+        connection.ensureConnected();
+        connection.ensureConnected();
         assertThat(way.tries).containsExactly("in:7");
         Line line = way.open();
         assertThat(connection.get()).isSameAs(line);
         assertThat(events).containsExactly("connected");
-        connection.want();
+        connection.ensureConnected();
         assertThat(way.tries).hasSize(1);
     }
 
     @Test
     void tellsWhoRefusedAndTriesAgainWithGrowingPausesUpToTheLongest() {
         register(7);
-        connection.want();
+        connection.ensureConnected();
         for (int i = 1; i <= 20; i++) {
             way.refuse();
             assertThat(refused).hasSize(i).containsOnly(LEADER);
@@ -170,7 +169,7 @@ class LeaderConnectionTest {
 
     @Test
     void looksUpTheAddressAnewForEachTry() {
-        connection.want();
+        connection.ensureConnected();
         assertThat(way.tries).isEmpty();
         register(7);
         time.advance(BACKOFF);
@@ -183,17 +182,17 @@ class LeaderConnectionTest {
     @Test
     void aConnectionThatWorkedIsReplacedAtOnceAndOneThatDidNotAfterAPause() {
         register(7);
-        connection.want();
+        connection.ensureConnected();
         Line first = way.open();
         connection.worked();
         first.close();
         assertThat(events).containsExactly("connected", "lost");
         assertThat(connection.get()).isNull();
-        connection.want();
+        connection.ensureConnected();
         assertThat(way.tries).hasSize(2);
 
         way.open().close();
-        connection.want();
+        connection.ensureConnected();
         assertThat(way.tries).as("it was of no use").hasSize(2);
         time.advance(BACKOFF);
         assertThat(way.tries).hasSize(3);
@@ -202,12 +201,12 @@ class LeaderConnectionTest {
     @Test
     void onceClosedItOpensNothing() {
         register(7);
-        connection.want();
+        connection.ensureConnected();
         connection.close();
         Line late = way.open();
         assertThat(late.closed).isDone();
         assertThat(events).isEmpty();
-        connection.want();
+        connection.ensureConnected();
         time.advance(BACKOFF);
         assertThat(way.tries).hasSize(1);
     }

@@ -1,8 +1,8 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,9 @@ final class ClusterSimulation {
     private final SimWorld world;
     private final SimCluster cluster;
     private final int minInSync;
-    private final ClientWork clients;
+    private final ClientWorkload clients;
     /** What must hold. */
-    private final List<Check> checks;
+    private final List<Invariant> checks;
 
     private final Faults faults;
 
@@ -33,22 +33,22 @@ final class ClusterSimulation {
         this.world = new SimWorld(seed, durability, Map.of("replica.lag.time.max.ms", "4000"));
         this.minInSync = 1 + world.random.nextInt(2);
         this.cluster = new SimCluster(world, NODES);
-        this.clients = new ClientWork(cluster);
-        this.checks = List.of(new ReplicaCheck(cluster), clients);
+        this.clients = new ClientWorkload(cluster);
+        this.checks = List.of(new ReplicaInvariants(cluster), clients);
         this.faults = new Faults(cluster);
     }
 
     /** Runs it; fails with what went wrong. */
-    Tally run() {
+    EventCounts run() {
         cluster.createTopic(minInSync);
         cluster.nodes.forEach(SimNode::start);
         clients.start();
         faults.begin();
         step(TROUBLE);
         faults.end();
-        calmDown();
+        heal();
         TopicInfo topic = cluster.topicInfo();
-        checks.forEach(check -> check.lookAtRest(topic));
+        checks.forEach(check -> check.checkFinalState(topic));
         count(topic);
         return world.tally;
     }
@@ -62,11 +62,11 @@ final class ClusterSimulation {
             world.scheduler.advance(STEP);
             world.requireNoFailure();
             TopicInfo topic = cluster.topicInfo();
-            checks.forEach(check -> check.look(topic));
+            checks.forEach(check -> check.check(topic));
         }
     }
 
-    private void calmDown() {
+    private void heal() {
         clients.finish();
         Duration passed = Duration.ZERO;
         while (!isRight()) {
@@ -79,7 +79,7 @@ final class ClusterSimulation {
             step(Duration.ofSeconds(1));
             passed = passed.plusSeconds(1);
             if (passed.equals(EVERYBODY_HEARS)) {
-                cluster.endGivingUp().forEach(partition -> checks.forEach(check -> check.startOver(partition)));
+                cluster.endGivingUp().forEach(partition -> checks.forEach(check -> check.reset(partition)));
             }
         }
         world.tally.count("seconds to calm down", passed.toSeconds());
@@ -89,7 +89,7 @@ final class ClusterSimulation {
         TopicInfo topic = cluster.topicInfo();
         return cluster.nodes.stream().noneMatch(SimNode::isPaused)
                 && !cluster.isAnyGivenUp()
-                && checks.stream().allMatch(check -> check.isRight(topic));
+                && checks.stream().allMatch(check -> check.hasConverged(topic));
     }
 
     private void count(TopicInfo topic) {

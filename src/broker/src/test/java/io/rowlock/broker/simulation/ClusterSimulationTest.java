@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clusters to which everything happens that may; see {@link History} and {@link ReplicaCheck} for what must hold all the same.
+ * Clusters to which everything happens that may; see {@link ClientHistory} and {@link ReplicaInvariants} for what must hold all the same.
  * The same ones in every run, or as many and from such a seed on as {@code rowlock.simulation.seeds} and {@code
  * rowlock.simulation.seed} say.
  */
@@ -64,7 +64,7 @@ class ClusterSimulationTest {
     void keepsEveryPromiseWhateverHappens() throws InterruptedException {
         int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
         long first = Long.getLong("rowlock.simulation.seed", 0);
-        Tally tally = new SeedRuns(ClusterSimulationTest::run).goThrough(first, count);
+        EventCounts tally = new SeedRunner(ClusterSimulationTest::run).runAll(first, count);
         System.out.println("Clusters from seed " + first + " on: " + tally);
         if (count >= SEEDS) {
             PER_THOUSAND_AT_LEAST.forEach((what, perThousand) -> {
@@ -82,7 +82,7 @@ class ClusterSimulationTest {
         assertThat(run(1)).hasToString(run(1).toString());
     }
 
-    private static Tally run(long seed) {
+    private static EventCounts run(long seed) {
         ClusterSimulation simulation = new ClusterSimulation(seed);
         try {
             return simulation.run();

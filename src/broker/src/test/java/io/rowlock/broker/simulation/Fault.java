@@ -6,8 +6,8 @@ import java.time.Duration;
 @FunctionalInterface
 interface Fault {
 
-    /** Goes wrong now, with {@code node}. Whatever it breaks for a while it mends by itself, by {@link Trouble#later}. */
-    void strike(Trouble trouble, SimNode node);
+    /** Goes wrong now, with {@code node}. Whatever it breaks for a while it mends by itself, by {@link FaultWindow#later}. */
+    void strike(FaultWindow trouble, SimNode node);
 
     /**
      * One kind of fault, which has chance to itself: what others do does not change when one is added.

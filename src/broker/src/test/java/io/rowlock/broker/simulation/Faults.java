@@ -25,27 +25,28 @@ final class Faults {
             new Fault.Kind("link cut one way", 500, 9, NetworkFaults::cutOneWay),
             new Fault.Kind("isolated node", 300, 10, NetworkFaults::isolate),
             new Fault.Kind("broken connection", 700, 8, NetworkFaults::breakConnection),
-            new Fault.Kind("store away", 500, 9, StoreFaults::away),
+            new Fault.Kind("store away", 500, 9, StoreFaults::outage),
             new Fault.Kind("node cut from the store", 500, 9, StoreFaults::cutOff),
-            new Fault.Kind("slow and lossy store", 500, 9, StoreFaults::badWeather),
+            new Fault.Kind("slow and lossy store", 500, 9, StoreFaults::degrade),
             new Fault.Kind("reassignment", 400, 3, MetadataFaults::reassign),
-            new Fault.Kind("store put back", 300, 15, StoreFaults::putBack));
+            new Fault.Kind("store put back", 300, 15, StoreFaults::restoreBackup));
 
     private final SimCluster cluster;
-    private final List<Trouble> troubles;
+    private final List<FaultWindow> troubles;
 
     Faults(SimCluster cluster) {
         this.cluster = cluster;
-        this.troubles = KINDS.stream().map(kind -> new Trouble(cluster, kind)).toList();
+        this.troubles =
+                KINDS.stream().map(kind -> new FaultWindow(cluster, kind)).toList();
     }
 
     void begin() {
-        troubles.forEach(Trouble::begin);
+        troubles.forEach(FaultWindow::begin);
     }
 
     /** Mends everything, and lets nothing more go wrong. */
     void end() {
-        troubles.forEach(Trouble::end);
+        troubles.forEach(FaultWindow::end);
         cluster.world.weather.clear();
         cluster.world.network.healAll();
         cluster.nodes.forEach(SimNode::start);

@@ -2,8 +2,8 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.partition.storage.Durability;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -32,8 +32,8 @@ class InSyncDisksTest {
         Runnable restore = world.store.backUp();
         NewTopic lost = new NewTopic(new UUID(1, 1), "lost", false, List.of(List.of(1)), Map.of());
         world.store.createTopics(List.of(lost)).toCompletableFuture().join();
-        cluster.putStoreBack(restore);
-        assertThat(cluster.isStoreOld()).isTrue();
+        cluster.restoreStore(restore);
+        assertThat(cluster.isStoreRolledBack()).isTrue();
     }
 
     @Test

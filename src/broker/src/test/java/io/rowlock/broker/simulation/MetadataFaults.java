@@ -1,8 +1,8 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentOutcome;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +15,9 @@ final class MetadataFaults {
     private MetadataFaults() {}
 
     /** Moves a partition to other nodes, more or fewer of them, whether it is moving already or not; or cancels that. */
-    static void reassign(Trouble trouble, SimNode any) {
+    static void reassign(FaultWindow trouble, SimNode any) {
         SimCluster cluster = trouble.cluster;
-        if (cluster.isStoreOld()) {
+        if (cluster.isStoreRolledBack()) {
             // A node that is asked for it would notice first.
             return;
         }
@@ -28,7 +28,7 @@ final class MetadataFaults {
         }
     }
 
-    private static List<Integer> some(Trouble trouble) {
+    private static List<Integer> some(FaultWindow trouble) {
         List<Integer> left = new ArrayList<>(
                 trouble.cluster.nodes.stream().map(node -> node.id).toList());
         List<Integer> chosen = new ArrayList<>();

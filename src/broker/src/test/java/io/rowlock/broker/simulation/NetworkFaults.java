@@ -6,7 +6,7 @@ final class NetworkFaults {
 
     private NetworkFaults() {}
 
-    static void cutBothWays(Trouble trouble, SimNode node) {
+    static void cutBothWays(FaultWindow trouble, SimNode node) {
         trouble.world.tally.count("links cut");
         String one = node.machine();
         String other = trouble.other(node).machine();
@@ -19,7 +19,7 @@ final class NetworkFaults {
     }
 
     /** What {@code node} sends does not arrive, while it hears the other one. */
-    static void cutOneWay(Trouble trouble, SimNode node) {
+    static void cutOneWay(FaultWindow trouble, SimNode node) {
         trouble.world.tally.count("links cut one way");
         String one = node.machine();
         String other = trouble.other(node).machine();
@@ -28,7 +28,7 @@ final class NetworkFaults {
     }
 
     /** Some of what goes between it and all others does not arrive, while both sides reach the store. */
-    static void isolate(Trouble trouble, SimNode node) {
+    static void isolate(FaultWindow trouble, SimNode node) {
         trouble.world.tally.count("isolated nodes");
         int ways = 1 + trouble.random.nextInt(3);
         for (SimNode other : trouble.cluster.nodes) {
@@ -41,12 +41,12 @@ final class NetworkFaults {
         }
     }
 
-    private static void cutForLong(Trouble trouble, SimNode from, SimNode to) {
+    private static void cutForLong(FaultWindow trouble, SimNode from, SimNode to) {
         trouble.world.network.cut(from.machine(), to.machine());
         trouble.later(2 * CUT_MILLIS_MAX, () -> trouble.world.network.heal(from.machine(), to.machine()));
     }
 
-    static void breakConnection(Trouble trouble, SimNode node) {
+    static void breakConnection(FaultWindow trouble, SimNode node) {
         if (trouble.world.network.breakOne(node.machine(), trouble.other(node).machine())) {
             trouble.world.tally.count("broken connections");
         }

@@ -2,7 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.testkit.DiskFaults;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ class OfflineReplicaTest extends SteppedCluster {
 
     private void produce() {
         SimClient client = new SimClient(world, "producer", 3, cluster.topic);
-        new SimProducer(cluster, new History(cluster), client, "all", 0, true, 100).start();
+        new SimProducer(cluster, new ClientHistory(cluster), client, "all", 0, true, 100).start();
     }
 
     private SimNode leader() {
@@ -38,7 +38,7 @@ class OfflineReplicaTest extends SteppedCluster {
         SimNode failing = cluster.node(partition().leader() == 3 ? 2 : 3);
         failing.failDisk(NO_SYNC);
         step(Duration.ofSeconds(1));
-        failing.mendDisk();
+        failing.repairDisk();
         assertThat(partition().inSyncReplicas()).hasSize(2).doesNotContain(failing.id);
         long acknowledged = world.tally.of("records acknowledged by all");
         step(Duration.ofSeconds(1));
@@ -53,7 +53,7 @@ class OfflineReplicaTest extends SteppedCluster {
         int runs = failing.runs();
         failing.failDisk(NO_SYNC);
         step(Duration.ofSeconds(1));
-        failing.mendDisk();
+        failing.repairDisk();
         PartitionInfo moved = partition();
         assertThat(moved.leader()).isPositive().isNotEqualTo(failing.id);
         assertThat(moved.offlineReplicas()).containsExactly(failing.id);
@@ -80,7 +80,7 @@ class OfflineReplicaTest extends SteppedCluster {
         for (DiskFaults faults : List.of(NO_SYNC, NO_SYNC.withFailedNames(1000))) {
             failing.failDisk(faults);
             step(Duration.ofSeconds(1));
-            failing.mendDisk();
+            failing.repairDisk();
             assertThat(partition().offlineReplicas()).containsExactly(failing.id);
             failing.kill();
             failing.start();

@@ -2,8 +2,8 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +40,10 @@ class PeersTest {
     }
 
     private List<Integer> cutOff() {
-        return those(NodeRun::isCutOff);
+        return those(SimBrokerProcess::mayBeFenced);
     }
 
-    private List<Integer> those(Predicate<NodeRun> what) {
+    private List<Integer> those(Predicate<SimBrokerProcess> what) {
         return cluster.nodes.stream()
                 .filter(node -> node.run() != null && what.test(node.run()))
                 .map(node -> node.id)
@@ -64,8 +64,8 @@ class PeersTest {
         assertThat(cutOff()).isEmpty();
         step(SimWorld.LEASE_TTL.multipliedBy(2));
         assertThat(cutOff()).containsExactly(2);
-        assertThat(those(NodeRun::isTakenForDead)).containsExactly(2);
-        assertThat(those(NodeRun::sendsClientsAway)).containsExactly(2);
+        assertThat(those(SimBrokerProcess::isKnownFenced)).containsExactly(2);
+        assertThat(those(SimBrokerProcess::shouldDisconnectClients)).containsExactly(2);
         world.weather.reach(2);
         step(SimWorld.LEASE_TTL.multipliedBy(4));
         assertThat(cutOff()).isEmpty();
@@ -75,24 +75,24 @@ class PeersTest {
     /** Clients would find nobody else, and there is a lot that it can still do. */
     @Test
     void theLastNodeThatLivesSendsClientsAwayOnlyForAWhile() {
-        world.weather.setAway(true);
+        world.weather.setDown(true);
         cluster.nodes.subList(1, cluster.nodes.size()).forEach(SimNode::kill);
         step(SimWorld.LEASE_TTL.multipliedBy(2));
-        assertThat(those(NodeRun::sendsClientsAway)).containsExactly(1);
-        assertThat(those(NodeRun::isTakenForDead)).isEmpty();
+        assertThat(those(SimBrokerProcess::shouldDisconnectClients)).containsExactly(1);
+        assertThat(those(SimBrokerProcess::isKnownFenced)).isEmpty();
         step(Duration.ofSeconds(30));
-        assertThat(those(NodeRun::sendsClientsAway)).isEmpty();
+        assertThat(those(SimBrokerProcess::shouldDisconnectClients)).isEmpty();
         assertThat(cutOff()).containsExactly(1);
     }
 
     @Test
     void whereNobodyReachesTheStoreNobodyIsCutOff() {
-        world.weather.setAway(true);
+        world.weather.setDown(true);
         for (int i = 0; i < 60; i++) {
             step(HALF_A_LEASE);
             assertThat(cutOff()).isEmpty();
         }
-        world.weather.setAway(false);
+        world.weather.setDown(false);
         // Some renewals wait for longer than a lease before they are tried again.
         step(SimWorld.LEASE_TTL.multipliedBy(8));
         assertThat(cutOff()).isEmpty();
@@ -110,6 +110,6 @@ class PeersTest {
         }
         step(SimWorld.LEASE_TTL.multipliedBy(4));
         assertThat(cutOff()).containsExactly(2);
-        assertThat(those(NodeRun::sendsClientsAway)).containsExactly(2);
+        assertThat(those(SimBrokerProcess::shouldDisconnectClients)).containsExactly(2);
     }
 }

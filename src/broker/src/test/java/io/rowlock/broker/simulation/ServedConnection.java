@@ -149,7 +149,7 @@ final class ServedConnection implements SimServer.Session {
         }
 
         @Override
-        public void hangUp(String why) {
+        public void closeConnection(String why) {
             peer.close();
         }
 

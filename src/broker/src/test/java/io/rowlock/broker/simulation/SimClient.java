@@ -1,7 +1,7 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerNetwork;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.message.MetadataRequest;

@@ -1,16 +1,16 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.HistoryStanding;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.partition.LogSnapshot;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class SimCluster {
 
     private final Set<Integer> givenUp = new TreeSet<>();
     private final Set<Integer> everGivenUp = new TreeSet<>();
-    private final InSyncDisks inSyncDisks;
+    private final IsrDiskTracker inSyncDisks;
     private @Nullable TopicInfo last;
     private long lastVersion;
     private long oldUntil = -1;
@@ -42,7 +42,7 @@ final class SimCluster {
         this.nodes = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(id -> new SimNode(world, id))
                 .toList();
-        this.inSyncDisks = new InSyncDisks(nodes, PARTITIONS);
+        this.inSyncDisks = new IsrDiskTracker(nodes, PARTITIONS);
     }
 
     /** Makes the topic, with a replica of each partition on every node. */
@@ -86,31 +86,31 @@ final class SimCluster {
     }
 
     /** Puts the store back to an older state. */
-    void putStoreBack(Runnable restore) {
-        noteInSync();
+    void restoreStore(Runnable restore) {
+        recordIsr();
         long before = lastVersion;
         restore.run();
         topicInfo();
         if (lastVersion < before) {
             world.tally.count("stores put back");
-            oldUntil = lastVersion + HistoryStanding.MARGIN;
-            inSyncDisks.storePutBack();
+            oldUntil = lastVersion + RollbackCheck.MARGIN;
+            inSyncDisks.onStoreRestored();
             giveUpLost();
         }
     }
 
     /** Has a node go on with another disk: without anything on it, or with less. */
     void replaceDisk(Runnable replacement) {
-        noteInSync();
+        recordIsr();
         replacement.run();
         giveUpLost();
     }
 
     /** Takes note of who has everything, if the store knows. */
-    void noteInSync() {
+    void recordIsr() {
         TopicInfo now = topicInfo();
-        if (!isStoreOld()) {
-            inSyncDisks.look(now);
+        if (!isStoreRolledBack()) {
+            inSyncDisks.update(now);
         }
     }
 
@@ -124,12 +124,12 @@ final class SimCluster {
     }
 
     /** Whether the store was put back and nobody has noticed yet, so that what {@link #topicInfo} last said may not be so. */
-    boolean isStoreOld() {
+    boolean isStoreRolledBack() {
         return lastVersion <= oldUntil;
     }
 
     /** Whether it is in the files of all nodes that they saw the latest change. */
-    boolean hasEverybodySeenAll() {
+    boolean allNodesCaughtUp() {
         topicInfo();
         return nodes.stream().allMatch(node -> node.seenVersion() == lastVersion);
     }
@@ -181,7 +181,7 @@ final class SimCluster {
     /** What the process that runs on a node shows of a partition; null if none runs, or it has no replica. */
     @Nullable
     PartitionView view(int nodeId, int partition) {
-        NodeRun run = nodeId < 1 ? null : node(nodeId).run();
+        SimBrokerProcess run = nodeId < 1 ? null : node(nodeId).run();
         Partition replica = run == null ? null : run.replica(topic.id(), partition);
         return replica == null ? null : replica.view();
     }

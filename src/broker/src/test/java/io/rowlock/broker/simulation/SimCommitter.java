@@ -160,7 +160,7 @@ final class SimCommitter {
     private void check(long found) {
         world.tally.count("committed offsets read");
         if (found < committed || found > tried) {
-            throw new History.Violation(
+            throw new ClientHistory.Violation(
                     6,
                     "group " + group + " has committed offset " + found + ", where " + committed
                             + " was acknowledged last and " + tried + " the last try");

@@ -1,7 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.net.AnswerRecords;
+import io.rowlock.net.peer.ReceivedRecords;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
@@ -20,12 +20,12 @@ final class SimConsumer {
     private static final int PARTITION_BYTES = 1_000;
 
     private final SimWorld world;
-    private final History history;
+    private final ClientHistory history;
     private final SimClient client;
     private final int partition;
     private long position;
 
-    SimConsumer(SimWorld world, History history, SimClient client, int partition) {
+    SimConsumer(SimWorld world, ClientHistory history, SimClient client, int partition) {
         this.world = world;
         this.history = history;
         this.client = client;
@@ -38,7 +38,7 @@ final class SimConsumer {
     }
 
     /** Reads everything once more. */
-    void startOver() {
+    void reset() {
         position = 0;
     }
 
@@ -89,7 +89,7 @@ final class SimConsumer {
             client.learn();
             client.later(AGAIN_MILLIS_MAX, this::fetch);
         }
-        AnswerRecords.release(answer);
+        ReceivedRecords.release(answer);
     }
 
     private void take(PartitionData data) {

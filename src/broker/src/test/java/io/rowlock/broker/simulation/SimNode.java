@@ -1,7 +1,7 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.testkit.DiskFaults;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimProcess;
@@ -26,7 +26,7 @@ final class SimNode {
     private boolean lostDisk;
     private boolean failing;
 
-    private @Nullable NodeRun run;
+    private @Nullable SimBrokerProcess run;
     private boolean hasPower = true;
     private int runs;
 
@@ -42,7 +42,7 @@ final class SimNode {
 
     /** What runs now; null if nothing does. */
     @Nullable
-    NodeRun run() {
+    SimBrokerProcess run() {
         return run;
     }
 
@@ -56,7 +56,7 @@ final class SimNode {
     }
 
     boolean isPaused() {
-        NodeRun current = run;
+        SimBrokerProcess current = run;
         return current != null && current.process().isPaused();
     }
 
@@ -70,11 +70,11 @@ final class SimNode {
             world.network.powerOn(machine());
         }
         runs++;
-        world.tell(() -> machine() + " starts");
+        world.trace(() -> machine() + " starts");
         SimProcess process = new SimProcess(
                 world.scheduler, DRIFT_PER_MILLION_MAX - world.random.nextInt(2 * DRIFT_PER_MILLION_MAX));
         try {
-            NodeRun started = new NodeRun(world, this, process, disk);
+            SimBrokerProcess started = new SimBrokerProcess(world, this, process, disk);
             run = started;
             started.start();
         } catch (IOException e) {
@@ -103,7 +103,7 @@ final class SimNode {
 
     /** The machine ends at once: what was not synced may be lost, and nobody is told. */
     void losePower() {
-        NodeRun current = run;
+        SimBrokerProcess current = run;
         if (current != null) {
             current.process().kill();
             run = null;
@@ -112,21 +112,21 @@ final class SimNode {
             hasPower = false;
             world.network.powerOff(machine());
             disk.losePower();
-            mendDisk();
+            repairDisk();
             world.tally.count("power losses");
         }
     }
 
-    /** Leaves so many bytes of the disk free, until {@link #makeRoom}. */
+    /** Leaves so many bytes of the disk free, until {@link #freeDiskSpace}. */
     void fillDisk(int bytesLeft) {
         disk.setCapacity(disk.usedBytes() + bytesLeft);
     }
 
-    void makeRoom() {
+    void freeDiskSpace() {
         disk.setCapacity(Long.MAX_VALUE);
     }
 
-    /** Some writes and syncs fail, until the machine is started anew or {@link #mendDisk}. */
+    /** Some writes and syncs fail, until the machine is started anew or {@link #repairDisk}. */
     void failDisk(DiskFaults faults) {
         if (hasPower) {
             failing = true;
@@ -135,7 +135,7 @@ final class SimNode {
     }
 
     /** What it did not write is missing on the disk, and only there. */
-    void mendDisk() {
+    void repairDisk() {
         failing = false;
         disk.setFaults(DiskFaults.NONE);
     }
@@ -157,7 +157,7 @@ final class SimNode {
     SimDisk backUp() {
         SimDisk copy = disk.copy(world.random.nextLong());
         try {
-            return copy.exists(NodeRun.DATA.resolve("broker-epoch")) ? copy : null;
+            return copy.exists(SimBrokerProcess.DATA.resolve("broker-epoch")) ? copy : null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -184,7 +184,8 @@ final class SimNode {
     /** The newest version of the metadata that a process of it noted; 0 if there is none, or the disk fails. */
     long seenVersion() {
         try {
-            HistoryMark seen = SeenHistory.open(disk, NodeRun.DATA).latest();
+            TimelinePosition seen =
+                    LastSeenMetadataFile.open(disk, SimBrokerProcess.DATA).latest();
             return seen == null ? 0 : seen.version();
         } catch (IOException e) {
             return 0;
@@ -200,7 +201,7 @@ final class SimNode {
         slowness = factor;
     }
 
-    private void end(NodeRun ending) {
+    private void end(SimBrokerProcess ending) {
         ending.process().kill();
         world.network.processDied(ending.process());
         run = null;
@@ -208,7 +209,7 @@ final class SimNode {
 
     /** Stops the process where it is, for so long. */
     void pause(Duration length) {
-        NodeRun current = run;
+        SimBrokerProcess current = run;
         if (current != null && !current.process().isPaused()) {
             current.process().pause();
             world.tally.count(length.compareTo(SimWorld.LEASE_TTL) > 0 ? "pauses past the lease" : "short pauses");
@@ -222,7 +223,7 @@ final class SimNode {
 
     /** Stops by plan, as SIGTERM does. */
     void stop() {
-        NodeRun current = run;
+        SimBrokerProcess current = run;
         if (current != null && !current.isStopping() && !current.process().isPaused()) {
             world.tally.count("planned stops");
             current.stop(() -> {
@@ -236,7 +237,7 @@ final class SimNode {
 
     @Override
     public String toString() {
-        NodeRun current = run;
+        SimBrokerProcess current = run;
         String what = current == null ? "down" : current.process().isPaused() ? "paused" : current.toString();
         return machine() + " is " + what;
     }

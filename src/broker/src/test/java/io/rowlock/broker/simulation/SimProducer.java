@@ -29,7 +29,7 @@ final class SimProducer {
 
     private final SimCluster cluster;
     private final SimWorld world;
-    private final History history;
+    private final ClientHistory history;
     private final SimClient client;
     private final String name;
     private final int partition;
@@ -58,7 +58,7 @@ final class SimProducer {
 
     SimProducer(
             SimCluster cluster,
-            History history,
+            ClientHistory history,
             SimClient client,
             String name,
             int partition,
@@ -226,7 +226,7 @@ final class SimProducer {
     /** Everything before the first open batch was acknowledged, and is not there. */
     private void lost(Batch batch, ErrorCode error) {
         if (acksAll && !cluster.wasGivenUp(partition)) {
-            throw new History.Violation(
+            throw new ClientHistory.Violation(
                     1,
                     name + " is told " + error + " at sequence " + batch.sequence + " of partition " + partition
                             + ", before which all was acknowledged");

@@ -1,35 +1,35 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.AddPartitionsResult;
-import io.rowlock.broker.cluster.AlterConfigsResult;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.CreateTopicResult;
-import io.rowlock.broker.cluster.DeleteTopicResult;
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.ForwardingStore;
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.HistoryWitness;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.LeaseRenewal;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionProgress;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentResult;
-import io.rowlock.broker.cluster.Recovering;
-import io.rowlock.broker.cluster.RegistrationResult;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.broker.cluster.RetentionReport;
-import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
+import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.ForwardingStore;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentResult;
+import io.rowlock.broker.cluster.store.RecoveryAssignment;
+import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.cluster.store.RetentionReport;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +42,11 @@ import org.jspecify.annotations.Nullable;
 /** The cluster's store as one process reaches it, which notes what it sees of the metadata before it acts on it. */
 final class SimStore extends ForwardingStore implements LeadershipStore {
     private final InMemoryMetadataStore cluster;
-    private final StoreLine line;
-    private final SeenHistory seen;
-    private final Tally tally;
+    private final SimStoreConnection line;
+    private final LastSeenMetadataFile seen;
+    private final EventCounts tally;
 
-    SimStore(InMemoryMetadataStore store, StoreLine line, SeenHistory seen, Tally tally) {
+    SimStore(InMemoryMetadataStore store, SimStoreConnection line, LastSeenMetadataFile seen, EventCounts tally) {
         super(store);
         this.cluster = store;
         this.line = line;
@@ -56,11 +56,11 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
 
     /** An answer on its way. */
     private record Answer<T extends @Nullable Object>(
-            T value, @Nullable HistoryMark shown) {}
+            T value, @Nullable TimelinePosition shown) {}
 
     private <T extends @Nullable Object> CompletionStage<T> ask(
             Function<InMemoryMetadataStore, CompletionStage<T>> question) {
-        return line.ask(() -> put(question)).thenApply(this::take);
+        return line.call(() -> put(question)).thenApply(this::take);
     }
 
     private <T extends @Nullable Object> CompletionStage<Answer<T>> put(
@@ -70,24 +70,24 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     }
 
     private <T extends @Nullable Object> T take(Answer<T> answer) {
-        HistoryMark shown = answer.shown();
+        TimelinePosition shown = answer.shown();
         if (shown != null) {
-            seen.saw(shown);
+            seen.advanceTo(shown);
         }
         return answer.value();
     }
 
     /** The store sees at once what the process knows, but the process only later what the store shows. */
-    private final class Way implements HistoryWitness {
-        private @Nullable HistoryMark shown;
+    private final class Way implements LastSeenMetadata {
+        private @Nullable TimelinePosition shown;
 
         @Override
-        public @Nullable HistoryMark latest() {
+        public @Nullable TimelinePosition latest() {
             return seen.latest();
         }
 
         @Override
-        public void saw(HistoryMark mark) {
+        public void advanceTo(TimelinePosition mark) {
             shown = mark;
         }
 
@@ -104,7 +104,7 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
 
     @Override
     public CompletionStage<RegistrationResult> register(NodeRegistration node) {
-        return line.askInTurn(() -> put(to -> to.register(node))).thenApply(this::take);
+        return line.callInOrder(() -> put(to -> to.register(node))).thenApply(this::take);
     }
 
     @Override
@@ -158,24 +158,25 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     }
 
     @Override
-    public CompletionStage<List<InSyncResult>> alterInSync(int nodeId, long brokerEpoch, List<InSyncChange> changes) {
-        return ask(to -> to.alterInSync(nodeId, brokerEpoch, changes));
+    public CompletionStage<List<IsrChangeResult>> alterIsr(int nodeId, long brokerEpoch, List<IsrChange> changes) {
+        return ask(to -> to.alterIsr(nodeId, brokerEpoch, changes));
     }
 
     @Override
-    public CompletionStage<Set<Integer>> deposeLapsed(int nodeId, long brokerEpoch) {
-        return ask(to -> to.deposeLapsed(nodeId, brokerEpoch));
+    public CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch) {
+        return ask(to -> to.fenceExpiredNodes(nodeId, brokerEpoch));
     }
 
     @Override
-    public CompletionStage<Boolean> testifyRefused(int witness, long witnessEpoch, int refusing, long refusingEpoch) {
-        return ask(to -> to.testifyRefused(witness, witnessEpoch, refusing, refusingEpoch));
+    public CompletionStage<Boolean> reportConnectionRefused(
+            int witness, long witnessEpoch, int refusing, long refusingEpoch) {
+        return ask(to -> to.reportConnectionRefused(witness, witnessEpoch, refusing, refusingEpoch));
     }
 
     @Override
-    public CompletionStage<Integer> testifySilent(
+    public CompletionStage<Integer> reportUnresponsive(
             int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard) {
-        return ask(to -> to.testifySilent(witness, witnessEpoch, silent, silentEpoch, heard)
+        return ask(to -> to.reportUnresponsive(witness, witnessEpoch, silent, silentEpoch, heard)
                 .thenApply(moved -> {
                     tally.count("partitions taken from silent leaders", moved);
                     return moved;
@@ -183,8 +184,8 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     }
 
     @Override
-    public CompletionStage<Long> handOver(int nodeId, long brokerEpoch) {
-        return ask(to -> to.handOver(nodeId, brokerEpoch));
+    public CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch) {
+        return ask(to -> to.beginControlledShutdown(nodeId, brokerEpoch));
     }
 
     @Override
@@ -199,9 +200,9 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     }
 
     @Override
-    public CompletionStage<Recovering> recovering(int nodeId, long brokerEpoch) {
+    public CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch) {
         tally.count("questions about recovering partitions");
-        return ask(to -> to.recovering(nodeId, brokerEpoch));
+        return ask(to -> to.recoveryAssignment(nodeId, brokerEpoch));
     }
 
     @Override
@@ -210,8 +211,8 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     }
 
     @Override
-    public CompletionStage<Void> report(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
-        return ask(to -> to.report(nodeId, brokerEpoch, reports));
+    public CompletionStage<Void> reportLogEnds(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
+        return ask(to -> to.reportLogEnds(nodeId, brokerEpoch, reports));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimNetwork;
 import io.rowlock.testkit.SimRandom;
@@ -29,8 +29,8 @@ final class SimWorld {
     final SimNetwork network;
     final InMemoryMetadataStore store;
     final InMemoryGroupStore groupStore;
-    final StoreWeather weather = new StoreWeather();
-    final Tally tally = new Tally();
+    final StoreConditions weather = new StoreConditions();
+    final EventCounts tally = new EventCounts();
     final Map<String, String> settings;
     /** Whether there are groups, which cost every node several looks at the store a second. */
     final boolean hasGroups;
@@ -77,7 +77,7 @@ final class SimWorld {
     }
 
     /** Tells of what happens, where {@code -Drowlock.simulation.story=true} asks for it: best with one seed alone. */
-    void tell(Supplier<String> what) {
+    void trace(Supplier<String> what) {
         if (STORY) {
             System.out.println(nowMillis() + " ms: " + what.get());
         }

@@ -1,7 +1,7 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.Map;
 
@@ -10,7 +10,7 @@ abstract class SteppedCluster {
 
     final SimWorld world = new SimWorld(1, Durability.FSYNC, Map.of());
     final SimCluster cluster = new SimCluster(world, 3);
-    private final ReplicaCheck replicas = new ReplicaCheck(cluster);
+    private final ReplicaInvariants replicas = new ReplicaInvariants(cluster);
 
     /** The topic's first, as the store has it. */
     final PartitionInfo partition() {
@@ -20,6 +20,6 @@ abstract class SteppedCluster {
     final void step(Duration length) {
         world.scheduler.advance(length);
         world.requireNoFailure();
-        replicas.look(cluster.topicInfo());
+        replicas.check(cluster.topicInfo());
     }
 }

@@ -1,6 +1,6 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import java.util.List;
 
 /** What happens to the store, and on the way to it. */
@@ -13,20 +13,20 @@ final class StoreFaults {
     private StoreFaults() {}
 
     /** Nobody reaches it. */
-    static void away(Trouble trouble, SimNode any) {
+    static void outage(FaultWindow trouble, SimNode any) {
         trouble.world.tally.count("outages of the store");
-        trouble.world.weather.setAway(true);
-        trouble.later(AWAY_MILLIS_MAX, () -> trouble.world.weather.setAway(false));
+        trouble.world.weather.setDown(true);
+        trouble.later(AWAY_MILLIS_MAX, () -> trouble.world.weather.setDown(false));
     }
 
-    static void cutOff(Trouble trouble, SimNode node) {
+    static void cutOff(FaultWindow trouble, SimNode node) {
         trouble.world.tally.count("nodes cut from the store");
         trouble.world.weather.cutOff(node.id);
         trouble.later(CUT_MILLIS_MAX, () -> trouble.world.weather.reach(node.id));
     }
 
     /** Some of what is asked takes seconds, and some of it is lost on the way there or back. */
-    static void badWeather(Trouble trouble, SimNode any) {
+    static void degrade(FaultWindow trouble, SimNode any) {
         trouble.world.weather.setStalls(trouble.random.nextInt(PER_MILLE_MAX));
         trouble.world.weather.setLosses(trouble.random.nextInt(PER_MILLE_MAX));
         trouble.later(AWAY_MILLIS_MAX, () -> {
@@ -40,7 +40,7 @@ final class StoreFaults {
      * a power loss took, or an older copy of a disk, and then nobody leaves it to an operator who leads. Sometimes all nodes are killed with it, so that what they
      * knew of the lost part is in their files alone; but only if all knew it, since the first to start believes the store else.
      */
-    static void putBack(Trouble trouble, SimNode any) {
+    static void restoreBackup(FaultWindow trouble, SimNode any) {
         if (isSafe(trouble)) {
             Runnable restore = trouble.world.store.backUp();
             List<List<Integer>> replicas = replicas(trouble);
@@ -51,23 +51,23 @@ final class StoreFaults {
                 if (!replicas.equals(replicas(trouble))) {
                     trouble.world.tally.count("stores put back to before a move");
                 }
-                if (trouble.random.chance(WITH_ALL_NODES_PER_MILLE) && trouble.cluster.hasEverybodySeenAll()) {
+                if (trouble.random.chance(WITH_ALL_NODES_PER_MILLE) && trouble.cluster.allNodesCaughtUp()) {
                     trouble.world.tally.count("stores put back under nodes that start anew");
                     trouble.cluster.nodes.forEach(node -> {
                         node.kill();
                         trouble.startLater(node);
                     });
                 }
-                trouble.cluster.putStoreBack(restore);
+                trouble.cluster.restoreStore(restore);
             });
         }
     }
 
-    private static boolean isSafe(Trouble trouble) {
+    private static boolean isSafe(FaultWindow trouble) {
         return !trouble.world.everUnsynced() && trouble.world.tally.of("disks put back to an older copy") == 0;
     }
 
-    private static List<List<Integer>> replicas(Trouble trouble) {
+    private static List<List<Integer>> replicas(FaultWindow trouble) {
         return trouble.cluster.topicInfo().partitions().stream()
                 .map(PartitionInfo::replicas)
                 .toList();

@@ -12,9 +12,9 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
-import io.rowlock.net.ListenException;
 import io.rowlock.net.MemoryBudget;
-import io.rowlock.net.TcpServer;
+import io.rowlock.net.server.ListenException;
+import io.rowlock.net.server.TcpServer;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
@@ -119,7 +119,7 @@ class KafkaListenerTest {
                 new TcpServer.Settings("127.0.0.1", onPort, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
                 apis,
-                new RequestFigures(CLOCK));
+                new RequestMetrics(CLOCK));
     }
 
     private void never(RequestContext context, ApiMessage request, Consumer<ApiMessage> reply) {
@@ -275,7 +275,7 @@ class KafkaListenerTest {
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1})
     void aRequestWithoutRecordsMayTakeSoManyBytes(int beyond) throws Exception {
-        int bytes = ClientConnection.PLAIN_REQUEST_BYTES_MAX + beyond;
+        int bytes = ClientConnection.REQUEST_OVERHEAD_BYTES_MAX + beyond;
         try (RawClient client = new RawClient(port)) {
             client.send(metadataRequest(bytes));
             if (beyond <= 0) {
@@ -313,7 +313,7 @@ class KafkaListenerTest {
     void aLongProduceRequestMustBeMostlyRecords() throws Exception {
         int name = 30_000;
         List<TopicProduceData> topics = new ArrayList<>();
-        for (int bytes = 0; bytes <= ClientConnection.PLAIN_REQUEST_BYTES_MAX; bytes += name) {
+        for (int bytes = 0; bytes <= ClientConnection.REQUEST_OVERHEAD_BYTES_MAX; bytes += name) {
             topics.add(new TopicProduceData().setName("x".repeat(name)));
         }
         try (RawClient client = new RawClient(port)) {
@@ -345,7 +345,7 @@ class KafkaListenerTest {
     @Test
     void aProduceRequestMayTakeMore() throws Exception {
         try (RawClient client = new RawClient(port)) {
-            byte[] records = new byte[ClientConnection.PLAIN_REQUEST_BYTES_MAX];
+            byte[] records = new byte[ClientConnection.REQUEST_OVERHEAD_BYTES_MAX];
             client.send(
                     ApiKey.PRODUCE,
                     9,
@@ -460,7 +460,7 @@ class KafkaListenerTest {
                 new TcpServer.Settings("127.0.0.1", port, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
                 new ApiTable.Builder().build(CLUSTER, NODE),
-                new RequestFigures(CLOCK));
+                new RequestMetrics(CLOCK));
         assertThatThrownBy(() -> second.start().toCompletableFuture().get())
                 .hasCauseInstanceOf(ListenException.class)
                 .hasMessageContaining("cannot listen on 127.0.0.1:" + port);

@@ -23,11 +23,11 @@ public final class RowlockExtension
     private static final Namespace NAMESPACE = Namespace.create(RowlockExtension.class);
 
     /** They end with the JVM. */
-    private static final Map<WantedBroker, BrokerInUse> OF_SUITE = new ConcurrentHashMap<>();
+    private static final Map<BrokerSpec, TrackedBroker> OF_SUITE = new ConcurrentHashMap<>();
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        BrokerInUse ofEnclosing = store(context).get(BrokerInUse.class, BrokerInUse.class);
+        TrackedBroker ofEnclosing = store(context).get(TrackedBroker.class, TrackedBroker.class);
         if (ofEnclosing != null) {
             ofEnclosing.beginNestedClass();
             return;
@@ -36,12 +36,12 @@ public final class RowlockExtension
         WithRowlock annotation = AnnotationSupport.findAnnotation(testClass, WithRowlock.class)
                 .orElseThrow(() -> new ExtensionConfigurationException(
                         testClass.getName() + " has no @WithRowlock, which says what broker it needs"));
-        WantedBroker wanted = WantedBroker.of(annotation);
-        BrokerInUse broker = annotation.scope() == Scope.SUITE
-                ? OF_SUITE.computeIfAbsent(wanted, WantedBroker::start)
+        BrokerSpec wanted = BrokerSpec.of(annotation);
+        TrackedBroker broker = annotation.scope() == Scope.SUITE
+                ? OF_SUITE.computeIfAbsent(wanted, BrokerSpec::start)
                 : wanted.start();
         broker.beginClass();
-        store(context).put(BrokerInUse.class, broker);
+        store(context).put(TrackedBroker.class, broker);
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class RowlockExtension
     @Override
     public void afterAll(ExtensionContext context) {
         // Null for a nested class, which has it from the one around it.
-        BrokerInUse own = store(context).remove(BrokerInUse.class, BrokerInUse.class);
+        TrackedBroker own = store(context).remove(TrackedBroker.class, TrackedBroker.class);
         if (own != null && !OF_SUITE.containsValue(own)) {
             own.broker().close();
         }
@@ -73,8 +73,8 @@ public final class RowlockExtension
         return broker(context).broker();
     }
 
-    private static BrokerInUse broker(ExtensionContext context) {
-        BrokerInUse broker = store(context).get(BrokerInUse.class, BrokerInUse.class);
+    private static TrackedBroker broker(ExtensionContext context) {
+        TrackedBroker broker = store(context).get(TrackedBroker.class, TrackedBroker.class);
         if (broker == null) {
             throw new ExtensionConfigurationException("@WithRowlock belongs on the class, not on a method of it");
         }

@@ -1,5 +1,15 @@
 package io.rowlock.bench;
 
+import io.rowlock.bench.cli.UsageException;
+import io.rowlock.bench.comparison.ComparisonOptions;
+import io.rowlock.bench.comparison.SideBySide;
+import io.rowlock.bench.failover.FailoverBenchmark;
+import io.rowlock.bench.micro.HotPathBenchmark;
+import io.rowlock.bench.scale.CompactionBenchmark;
+import io.rowlock.bench.scale.IdleGroupsBenchmark;
+import io.rowlock.bench.scale.OffsetTableBenchmark;
+import io.rowlock.bench.scale.PartitionScaleBenchmark;
+import io.rowlock.bench.sync.SyncBenchmark;
 import java.io.IOException;
 import java.util.Arrays;
 import org.openjdk.jmh.Main;
@@ -13,13 +23,13 @@ public final class Bench {
         String[] rest = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
         try {
             switch (what) {
-                case "commit-table-size" -> CommitTableSize.run(rest);
-                case "compact" -> CompactLog.run(rest);
-                case "failover" -> FailoverTimes.run(rest);
-                case "groups" -> GroupsAtRest.run(rest);
-                case "partitions" -> PartitionsAtScale.run(rest);
+                case "commit-table-size" -> OffsetTableBenchmark.run(rest);
+                case "compact" -> CompactionBenchmark.run(rest);
+                case "failover" -> FailoverBenchmark.run(rest);
+                case "groups" -> IdleGroupsBenchmark.run(rest);
+                case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
-                case "sync" -> SyncStrategies.run(rest);
+                case "sync" -> SyncBenchmark.run(rest);
                 case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
             }
@@ -32,13 +42,13 @@ public final class Bench {
     private static String usage() {
         return String.join(
                 "\n",
-                Options.USAGE,
-                CommitTableSize.USAGE,
-                GroupsAtRest.USAGE,
-                FailoverTimes.USAGE,
-                PartitionsAtScale.USAGE,
-                Pieces.USAGE,
-                SyncStrategies.USAGE,
-                CompactLog.USAGE);
+                ComparisonOptions.USAGE,
+                OffsetTableBenchmark.USAGE,
+                IdleGroupsBenchmark.USAGE,
+                FailoverBenchmark.USAGE,
+                PartitionScaleBenchmark.USAGE,
+                HotPathBenchmark.USAGE,
+                SyncBenchmark.USAGE,
+                CompactionBenchmark.USAGE);
     }
 }

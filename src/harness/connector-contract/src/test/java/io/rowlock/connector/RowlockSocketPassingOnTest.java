@@ -4,7 +4,7 @@ import io.rowlock.embedded.EmbeddedBroker;
 import java.util.Map;
 
 /** Ours, which otherwise reaches the broker within this process, over TCP. */
-class RowlockSocketPassingOnTest extends PassingOnContract {
+class RowlockSocketPassingOnTest extends PropagationContract {
 
     RowlockSocketPassingOnTest() {
         super(new RowlockDialect());

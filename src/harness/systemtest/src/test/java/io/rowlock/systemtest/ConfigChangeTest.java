@@ -325,7 +325,7 @@ class ConfigChangeTest {
             // One that no configuration gives a level, so that taking the level away brings back what was. Apache
             // Kafka's broker, started here without log4j's configuration, has none but the root.
             boolean named = Target.current() == Target.ROWLOCK;
-            String logger = named ? "io.rowlock.broker.LiveSettings" : "root";
+            String logger = named ? "io.rowlock.broker.DynamicBrokerSettings" : "root";
             assertThat(entry(admin, LOGGERS, logger).source()).isEqualTo(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG);
             String before = entry(admin, LOGGERS, logger).value();
             change(admin, LOGGERS, op(OpType.SET, logger, "WARN"));
@@ -351,7 +351,7 @@ class ConfigChangeTest {
     void aFinerLevelShowsInTheOutput() {
         assumeThat(Target.current()).isEqualTo(Target.ROWLOCK);
         try (Admin admin = Clients.admin(server)) {
-            String logger = "io.rowlock.broker.LiveSettings";
+            String logger = "io.rowlock.broker.DynamicBrokerSettings";
             change(admin, LOGGERS, op(OpType.SET, logger, "ERROR"));
             change(admin, NODE, op(OpType.SET, "log.retention.bytes", "777777"));
             change(admin, LOGGERS, op(OpType.SET, logger, "INFO"));

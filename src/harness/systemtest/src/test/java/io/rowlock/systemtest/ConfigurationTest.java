@@ -51,8 +51,8 @@ class ConfigurationTest {
 
     private static String nodeSettings() {
         MarkdownTable table = new MarkdownTable("setting", "default", "what it does");
-        NodeKey.ALL.forEach(
-                key -> table.row("`" + key.name() + "`", CompatibilityTest.code(key.defaultValue()), key.meaning()));
+        NodeKey.ALL.forEach(key ->
+                table.row("`" + key.name() + "`", CompatibilityTest.code(key.defaultValue()), key.description()));
         return table.toString();
     }
 
@@ -87,8 +87,8 @@ class ConfigurationTest {
             Map<String, Set<String>> byReason = new TreeMap<>();
             BrokerConfigs.all().stream()
                     .filter(setting ->
-                            !setting.effective() && setting.workingValues().isEmpty() == anyValue)
-                    .forEach(setting -> byReason.computeIfAbsent(setting.missing(), key -> new TreeSet<>())
+                            !setting.effective() && setting.supportedValues().isEmpty() == anyValue)
+                    .forEach(setting -> byReason.computeIfAbsent(setting.limitation(), key -> new TreeSet<>())
                             .add(setting.name()));
             byReason.forEach(
                     (reason, names) -> table.row(families(names), anyValue ? "any" : "the default", withCode(reason)));

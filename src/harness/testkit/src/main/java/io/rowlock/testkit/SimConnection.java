@@ -3,9 +3,9 @@ package io.rowlock.testkit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerUnreachableException;
-import io.rowlock.net.WaitingRequest;
+import io.rowlock.net.peer.InFlightRequest;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.MalformedMessageException;
@@ -32,7 +32,7 @@ final class SimConnection implements PeerConnection {
     private final String clientId;
     private final ArrayDeque<byte[]> requests = new ArrayDeque<>();
     private final ArrayDeque<byte[]> answers = new ArrayDeque<>();
-    private final ArrayDeque<WaitingRequest> waiting = new ArrayDeque<>();
+    private final ArrayDeque<InFlightRequest> waiting = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private SimServer.@Nullable Session session;
     private int nextCorrelationId;
@@ -107,10 +107,10 @@ final class SimConnection implements PeerConnection {
                     new RejectedExecutionException(to + " has " + WAITING_MAX + " requests to answer")));
             return answer;
         }
-        WaitingRequest sent = new WaitingRequest(api, version, request, nextCorrelationId++, clientId, answer);
+        InFlightRequest sent = new InFlightRequest(api, version, request, nextCorrelationId++, clientId, answer);
         byte[] frame = SimFrames.payload(sent.encode(UnpooledByteBufAllocator.DEFAULT));
         waiting.add(sent);
-        sent.limitedBy(asking.schedule(limit, () -> end("was not answered within " + limit.toMillis() + " ms")));
+        sent.setTimeoutTimer(asking.schedule(limit, () -> end("was not answered within " + limit.toMillis() + " ms")));
         request(frame);
         return answer;
     }
@@ -156,7 +156,7 @@ final class SimConnection implements PeerConnection {
         network.carried();
         ByteBuf bytes = Unpooled.wrappedBuffer(frame);
         try {
-            WaitingRequest first = waiting.peek();
+            InFlightRequest first = waiting.peek();
             if (first == null) {
                 throw new MalformedMessageException("an answer that nobody asked for");
             }
@@ -207,7 +207,7 @@ final class SimConnection implements PeerConnection {
         }
         askingOver = true;
         forgetIfOver();
-        for (WaitingRequest each = waiting.poll(); each != null; each = waiting.poll()) {
+        for (InFlightRequest each = waiting.poll(); each != null; each = waiting.poll()) {
             each.fail(gone(why));
         }
         closed.complete(null);

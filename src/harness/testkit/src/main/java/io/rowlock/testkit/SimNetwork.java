@@ -1,8 +1,8 @@
 package io.rowlock.testkit;
 
-import io.rowlock.net.PeerConnection;
-import io.rowlock.net.PeerNetwork;
-import io.rowlock.net.PeerUnreachableException;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;

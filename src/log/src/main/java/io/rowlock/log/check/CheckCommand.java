@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckCommand {
 
     /** Exit codes. */
-    public static final int WHOLE = 0;
+    public static final int INTACT = 0;
 
     public static final int DAMAGED = 1;
     public static final int NOT_CHECKED = 2;
@@ -78,6 +78,6 @@ public final class CheckCommand {
         } else {
             new TextReport(out, options.segments()).print(report, took);
         }
-        return report.isWhole() ? WHOLE : DAMAGED;
+        return report.isIntact() ? INTACT : DAMAGED;
     }
 }

@@ -1,8 +1,7 @@
 package io.rowlock.log.check;
 
-import io.rowlock.log.DirectoryOwner;
-import io.rowlock.log.LogFormats;
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

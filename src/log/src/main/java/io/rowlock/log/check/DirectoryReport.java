@@ -20,9 +20,9 @@ public record DirectoryReport(
     }
 
     /** Whether no finding is damage. */
-    public boolean isWhole() {
+    public boolean isIntact() {
         return findings.stream().noneMatch(Finding::isDamage)
-                && partitions.stream().allMatch(PartitionReport::isWhole);
+                && partitions.stream().allMatch(PartitionReport::isIntact);
     }
 
     /** The bytes of all segments. */

@@ -26,9 +26,9 @@ abstract class IndexCheck {
 
     /** Looks at the batch that begins at {@code position}. */
     final void batch(RecordBatch batch, long position) {
-        seen(batch);
+        onBatch(batch);
         while (problem == null && next < count && isDue(next * entryBytes, batch, position)) {
-            problem = contradiction(next * entryBytes, batch, position);
+            problem = mismatch(next * entryBytes, batch, position);
             if (problem == null) {
                 next++;
             }
@@ -46,7 +46,7 @@ abstract class IndexCheck {
     }
 
     /** The entries that hold, from the first on. */
-    final int good() {
+    final int validEntries() {
         return next;
     }
 
@@ -68,12 +68,12 @@ abstract class IndexCheck {
 
     abstract int relativeOffset(int at);
 
-    void seen(RecordBatch batch) {}
+    void onBatch(RecordBatch batch) {}
 
     /** Whether the entry at byte {@code at} is about this batch, or should have been about an earlier one. */
     abstract boolean isDue(int at, RecordBatch batch, long position);
 
-    abstract @Nullable String contradiction(int at, RecordBatch batch, long position);
+    abstract @Nullable String mismatch(int at, RecordBatch batch, long position);
 
     /** Offsets and positions. */
     static final class Offsets extends IndexCheck {
@@ -95,7 +95,7 @@ abstract class IndexCheck {
 
         @Override
         @Nullable
-        String contradiction(int at, RecordBatch batch, long position) {
+        String mismatch(int at, RecordBatch batch, long position) {
             int indexed = entries.getInt(at + Integer.BYTES);
             if (indexed != position) {
                 return "an entry points to position " + indexed + ", where no batch begins";
@@ -124,7 +124,7 @@ abstract class IndexCheck {
         }
 
         @Override
-        void seen(RecordBatch batch) {
+        void onBatch(RecordBatch batch) {
             maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         }
 
@@ -135,7 +135,7 @@ abstract class IndexCheck {
 
         @Override
         @Nullable
-        String contradiction(int at, RecordBatch batch, long position) {
+        String mismatch(int at, RecordBatch batch, long position) {
             long offset = baseOffset + relativeOffset(at);
             if (offset < batch.baseOffset()) {
                 return "an entry names offset " + offset + ", with which no batch ends";

@@ -1,6 +1,5 @@
 package io.rowlock.log.check;
 
-import io.rowlock.log.LogFormats;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +17,7 @@ final class JsonReport {
                 field("directory", text(report.directory().toString())),
                 field("id", text(report.id())),
                 field("cleanShutdown", report.cleanShutdown()),
-                field("whole", report.isWhole()),
+                field("whole", report.isIntact()),
                 field("bytes", report.bytes()),
                 field("millis", took.toMillis()),
                 field("findings", array(report.findings(), JsonReport::finding)),
@@ -31,7 +30,7 @@ final class JsonReport {
                 field("partition", partition.partition().partition()),
                 field("topicId", partition.topicId() == null ? null : text(LogFormats.text(partition.topicId()))),
                 field("directory", text(partition.directory().toString())),
-                field("whole", partition.isWhole()),
+                field("whole", partition.isIntact()),
                 field("logStartOffset", partition.logStartOffset()),
                 field("endOffset", partition.endOffset()),
                 field("recoveryPoint", partition.recoveryPoint()),

@@ -1,6 +1,5 @@
 package io.rowlock.log.check;
 
-import io.rowlock.log.LogFormats;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
@@ -67,7 +66,7 @@ final class PartitionCheck {
         }
         UUID topicId = topicId();
         LogFormats.Epochs epochs = epochs(!bases.isEmpty());
-        names.stream().sorted().forEach(name -> lookAt(name, bases));
+        names.stream().sorted().forEach(name -> checkFile(name, bases));
         List<CompletableFuture<SegmentCheck.Result>> walks = new ArrayList<>();
         for (long base : bases) {
             Long next = bases.higher(base);
@@ -94,7 +93,7 @@ final class PartitionCheck {
         long first = segments.isEmpty() ? checkpointedStart : segments.get(0).baseOffset();
         long end =
                 segments.isEmpty() ? first : segments.get(segments.size() - 1).endOffset();
-        compareEnd(segments, end);
+        checkEndOffset(segments, end);
         return new PartitionReport(
                 partition,
                 directory,
@@ -110,7 +109,7 @@ final class PartitionCheck {
                 findings);
     }
 
-    private void compareEnd(List<SegmentReport> segments, long end) {
+    private void checkEndOffset(List<SegmentReport> segments, long end) {
         SegmentReport last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
         Path file = last == null ? directory : LogFormats.file(directory, last.baseOffset(), LogFormats.LOG);
         long position = last == null ? -1 : last.bytes();
@@ -174,11 +173,11 @@ final class PartitionCheck {
         return null;
     }
 
-    private void lookAt(String name, Set<Long> bases) {
+    private void checkFile(String name, Set<Long> bases) {
         Path file = directory.resolve(name);
         long snapshot = LogFormats.offsetOf(name, LogFormats.SNAPSHOT);
         if (snapshot >= 0) {
-            lookAtSnapshot(file, snapshot);
+            checkSnapshot(file, snapshot);
         } else if (ofMissingSegment(name, LogFormats.INDEX, bases)
                 || ofMissingSegment(name, LogFormats.TIME_INDEX, bases)) {
             findings.add(Finding.note(file, -1, -1, "its segment is gone; the next start removes it"));
@@ -207,7 +206,7 @@ final class PartitionCheck {
                 || LogFormats.offsetOf(name, LogFormats.TIME_INDEX) >= 0;
     }
 
-    private void lookAtSnapshot(Path file, long offset) {
+    private void checkSnapshot(Path file, long offset) {
         try {
             int found = LogFormats.producersIn(disk.readAll(file));
             if (found >= 0) {

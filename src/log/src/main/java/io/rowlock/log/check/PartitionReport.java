@@ -40,7 +40,7 @@ public record PartitionReport(
     }
 
     /** Whether no finding is damage. */
-    public boolean isWhole() {
+    public boolean isIntact() {
         return findings.stream().noneMatch(Finding::isDamage);
     }
 

@@ -1,6 +1,5 @@
 package io.rowlock.log.check;
 
-import io.rowlock.log.LogFormats;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
@@ -37,7 +36,7 @@ final class SegmentCheck {
     private long records;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private int latestEpoch = -1;
-    private boolean epochMismatchTold;
+    private boolean epochMismatchReported;
 
     /** @param nextBaseOffset {@link Long#MAX_VALUE} for the last segment */
     SegmentCheck(
@@ -69,9 +68,9 @@ final class SegmentCheck {
             walk(log, new SegmentWalk(file, size, baseOffset, nextBaseOffset), index, times);
             index.end();
             times.end();
-            judge(LogFormats.INDEX, index);
-            judge(LogFormats.TIME_INDEX, times);
-            judgeLastTimestamp(times);
+            reportIndexProblem(LogFormats.INDEX, index);
+            reportIndexProblem(LogFormats.TIME_INDEX, times);
+            checkLastTimestamp(times);
         } catch (IOException e) {
             findings.add(Finding.damage(
                     log, -1, endOffset, "it cannot be read: " + e.getMessage(), "check the disk; " + RESTORE));
@@ -86,8 +85,8 @@ final class SegmentCheck {
                         records,
                         maxTimestamp,
                         latestEpoch,
-                        index.good(),
-                        times.good()),
+                        index.validEntries(),
+                        times.validEntries()),
                 findings);
     }
 
@@ -112,7 +111,7 @@ final class SegmentCheck {
             long position = walk.position();
             RecordBatch batch = walk.next();
             if (batch != null) {
-                take(log, batch, position);
+                addBatch(log, batch, position);
                 index.batch(batch, position);
                 times.batch(batch, position);
             } else {
@@ -121,7 +120,7 @@ final class SegmentCheck {
         }
     }
 
-    private void take(Path log, RecordBatch batch, long position) {
+    private void addBatch(Path log, RecordBatch batch, long position) {
         if (batches == 0) {
             firstOffset = batch.baseOffset();
         }
@@ -131,11 +130,11 @@ final class SegmentCheck {
         maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         latestEpoch = batch.partitionLeaderEpoch();
         if (epochs != null
-                && !epochMismatchTold
+                && !epochMismatchReported
                 && batch.lastOffset() < syncedOffset
                 && latestEpoch >= 0
                 && epochs.epochOf(batch.baseOffset()) != latestEpoch) {
-            epochMismatchTold = true;
+            epochMismatchReported = true;
             findings.add(Finding.damage(
                     directory.resolve(LogFormats.EPOCHS),
                     -1,
@@ -171,7 +170,7 @@ final class SegmentCheck {
         }
     }
 
-    private void judge(String suffix, IndexCheck index) {
+    private void reportIndexProblem(String suffix, IndexCheck index) {
         String problem = index.problem();
         if (problem == null) {
             return;
@@ -185,7 +184,7 @@ final class SegmentCheck {
                                 file, index.position(), offset, problem + "; the next start makes it anew from there"));
     }
 
-    private void judgeLastTimestamp(IndexCheck.Times times) {
+    private void checkLastTimestamp(IndexCheck.Times times) {
         if (!isLast() && times.problem() == null && times.lastTimestamp() < maxTimestamp) {
             Path file = LogFormats.file(directory, baseOffset, LogFormats.TIME_INDEX);
             String problem =

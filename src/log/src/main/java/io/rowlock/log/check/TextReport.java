@@ -1,6 +1,5 @@
 package io.rowlock.log.check;
 
-import io.rowlock.log.LogFormats;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +25,7 @@ final class TextReport {
     }
 
     private void print(PartitionReport partition) {
-        out.println(partition.partition() + ": " + (partition.isWhole() ? "whole" : "DAMAGED") + ", topic id "
+        out.println(partition.partition() + ": " + (partition.isIntact() ? "whole" : "DAMAGED") + ", topic id "
                 + (partition.topicId() == null ? "unknown" : LogFormats.text(partition.topicId())) + ", offsets "
                 + partition.logStartOffset() + " to " + partition.endOffset() + ", recovery point "
                 + partition.recoveryPoint() + ", " + count(partition.segments().size(), "segment") + ", "
@@ -61,11 +60,11 @@ final class TextReport {
 
     private void summarize(DirectoryReport report, Duration took) {
         List<PartitionReport> damaged =
-                report.partitions().stream().filter(each -> !each.isWhole()).toList();
+                report.partitions().stream().filter(each -> !each.isIntact()).toList();
         long millis = Math.max(1, took.toMillis());
         out.println(count(report.partitions().size(), "partition") + " with " + count(report.bytes(), "byte") + " in "
                 + millis + " ms (" + report.bytes() / 1000 / millis + " MB/s): "
-                + (report.isWhole() ? "whole" : "DAMAGED, " + count(damaged.size(), "partition") + " of them") + ".");
+                + (report.isIntact() ? "whole" : "DAMAGED, " + count(damaged.size(), "partition") + " of them") + ".");
     }
 
     private static String count(long number, String unit) {

@@ -23,7 +23,7 @@ public record CleanableRange(long from, long until, long cleanBytes, long dirtyB
      * @param nowMillis by the wall clock
      */
     public static CleanableRange of(
-            List<ClosedSegment> closed,
+            List<SegmentSummary> closed,
             long logStart,
             long cleanedUntil,
             long stableUntil,
@@ -36,7 +36,7 @@ public record CleanableRange(long from, long until, long cleanBytes, long dirtyB
         long clean = 0;
         long dirty = 0;
         boolean overdue = false;
-        for (ClosedSegment segment : closed) {
+        for (SegmentSummary segment : closed) {
             if (segment.endOffset() <= from) {
                 clean += segment.bytes();
             } else if (segment.endOffset() > stableUntil || isTooYoung(segment, nowMillis, config)) {
@@ -50,11 +50,11 @@ public record CleanableRange(long from, long until, long cleanBytes, long dirtyB
         return new CleanableRange(from, until, clean, dirty, overdue);
     }
 
-    private static boolean isTooYoung(ClosedSegment segment, long now, CompactionConfig config) {
+    private static boolean isTooYoung(SegmentSummary segment, long now, CompactionConfig config) {
         return config.minLagMillis() > 0 && segment.maxTimestamp() > now - config.minLagMillis();
     }
 
-    private static boolean isOverdue(ClosedSegment segment, long now, CompactionConfig config) {
+    private static boolean isOverdue(SegmentSummary segment, long now, CompactionConfig config) {
         return segment.firstTimestamp() > 0 && segment.firstTimestamp() < now - config.maxLagMillis();
     }
 

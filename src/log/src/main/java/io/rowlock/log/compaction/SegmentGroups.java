@@ -20,7 +20,7 @@ public final class SegmentGroups {
      * @param indexBytesMax {@code segment.index.bytes}
      */
     public static List<Integer> of(
-            List<ClosedSegment> segments, int segmentBytesMax, int indexIntervalBytes, int indexBytesMax) {
+            List<SegmentSummary> segments, int segmentBytesMax, int indexIntervalBytes, int indexBytesMax) {
         // More entries than these no segment has, however its batches lie.
         long bytesPerEntry = Math.max(SMALLEST_BATCH, indexIntervalBytes + 1L);
         long entriesMax = indexBytesMax / LARGEST_ENTRY_BYTES - 2L;

@@ -22,14 +22,14 @@ public final class TransactionOutcomes {
     private final Map<Long, List<Aborted>> aborted = new HashMap<>();
 
     /** A batch of records; only its header is needed. */
-    public void data(RecordBatch batch) {
+    public void onDataBatch(RecordBatch batch) {
         if (batch.isTransactional()) {
             open.putIfAbsent(batch.producerId(), batch.baseOffset());
         }
     }
 
     /** A control batch with the key of its record: a version and a type (KIP-98); null where there is no record any more. */
-    public void control(RecordBatch batch, @Nullable ByteBuf key) {
+    public void onControlBatch(RecordBatch batch, @Nullable ByteBuf key) {
         Long first = open.remove(batch.producerId());
         boolean abort = key != null
                 && key.readableBytes() >= 2 * Short.BYTES
@@ -41,7 +41,7 @@ public final class TransactionOutcomes {
     }
 
     /** Where the first transaction begins that has not ended, or {@link Long#MAX_VALUE}. */
-    public long undecidedFrom() {
+    public long firstUnstableOffset() {
         return open.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
     }
 

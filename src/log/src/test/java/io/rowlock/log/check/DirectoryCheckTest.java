@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.LogConfig;
-import io.rowlock.log.LogDirectory;
-import io.rowlock.log.LogDirectory.Checkpoint;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.PartitionLog;
-import io.rowlock.log.ProducerStateConfig;
 import io.rowlock.log.SyncRequest;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.check.CheckCommand.Options;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.LogDirectory.Checkpoint;
+import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
@@ -132,7 +132,7 @@ class DirectoryCheckTest {
 
     private void assertNoted(Path file, String problem) throws IOException {
         PartitionReport report = check();
-        assertThat(report.isWhole()).isTrue();
+        assertThat(report.isIntact()).isTrue();
         assertThat(report.findings()).anySatisfy(found -> {
             assertThat(found.file()).isEqualTo(file);
             assertThat(found.problem()).contains(problem);
@@ -342,7 +342,7 @@ class DirectoryCheckTest {
             disk.openOrCreate(DIRECTORY.resolve(name)).close();
         }
         PartitionReport report = check();
-        assertThat(report.isWhole()).isTrue();
+        assertThat(report.isIntact()).isTrue();
         assertThat(report.findings()).hasSize(6);
     }
 
@@ -354,7 +354,7 @@ class DirectoryCheckTest {
         overwrite(ROOT.resolve("log-start-offset-checkpoint"), 0, 'x');
         DirectoryReport report = new DirectoryCheck(disk, ROOT).run(any -> true, Runnable::run);
         assertThat(report.findings()).hasSize(3);
-        assertThat(report.isWhole()).isFalse();
+        assertThat(report.isIntact()).isFalse();
         assertThat(report.partitions()).hasSize(1);
     }
 
@@ -402,9 +402,9 @@ class DirectoryCheckTest {
     @Test
     void theCommandTellsPeopleAndPrograms() throws IOException {
         write(true, true);
-        assertThat(command("/data")).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data")).isEqualTo(CheckCommand.INTACT);
         assertThat(out()).contains("orders-3: whole", "offsets 0 to 23", "3 segments", "23 batches", ": whole.");
-        assertThat(command("/data", new Options(null, null, true, false))).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data", new Options(null, null, true, false))).isEqualTo(CheckCommand.INTACT);
         assertThat(out()).contains("segment 10: offsets 10 to 20");
         disk.flipBit(FIRST, 50, 1);
         assertThat(command("/data")).isEqualTo(CheckCommand.DAMAGED);
@@ -421,8 +421,8 @@ class DirectoryCheckTest {
         write(true, true);
         disk.flipBit(FIRST, 50, 1);
         assertThat(command("/data", new Options("orders", 3, false, false))).isEqualTo(CheckCommand.DAMAGED);
-        assertThat(command("/data", new Options("order", null, false, false))).isEqualTo(CheckCommand.WHOLE);
-        assertThat(command("/data", new Options(null, 2, false, false))).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data", new Options("order", null, false, false))).isEqualTo(CheckCommand.INTACT);
+        assertThat(command("/data", new Options(null, 2, false, false))).isEqualTo(CheckCommand.INTACT);
         assertThat(out()).contains("0 partitions");
     }
 
@@ -433,7 +433,7 @@ class DirectoryCheckTest {
         assertThat(command("/data")).isEqualTo(CheckCommand.NOT_CHECKED);
         assertThat(err()).contains("in use by a node");
         held.close();
-        assertThat(command("/data")).isEqualTo(CheckCommand.WHOLE);
+        assertThat(command("/data")).isEqualTo(CheckCommand.INTACT);
     }
 
     @Test

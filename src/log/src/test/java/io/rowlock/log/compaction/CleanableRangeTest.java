@@ -11,10 +11,10 @@ class CleanableRangeTest {
     private static final CompactionConfig HALF = new CompactionConfig(0.5, 0, Long.MAX_VALUE, 0);
 
     /** Three segments of 100 offsets from 1000 on, with first and largest timestamps 100 apart. */
-    private static final List<ClosedSegment> THREE = List.of(
-            new ClosedSegment(1000, 1100, 100, NOW - 300, NOW - 201),
-            new ClosedSegment(1100, 1200, 100, NOW - 200, NOW - 101),
-            new ClosedSegment(1200, 1300, 200, NOW - 100, NOW - 1));
+    private static final List<SegmentSummary> THREE = List.of(
+            new SegmentSummary(1000, 1100, 100, NOW - 300, NOW - 201),
+            new SegmentSummary(1100, 1200, 100, NOW - 200, NOW - 101),
+            new SegmentSummary(1200, 1300, 200, NOW - 100, NOW - 1));
 
     private static CleanableRange range(long cleanedUntil, long stable, CompactionConfig config) {
         return CleanableRange.of(THREE, 1000, cleanedUntil, stable, NOW, config);
@@ -82,10 +82,10 @@ class CleanableRangeTest {
                 .containsExactly(1, 1, 1);
         long far = Integer.MAX_VALUE + 1000L;
         assertThat(SegmentGroups.of(
-                        List.of(THREE.get(0), new ClosedSegment(1100, far + 1, 1, 0, 0)), 400, 4096, 1 << 20))
+                        List.of(THREE.get(0), new SegmentSummary(1100, far + 1, 1, 0, 0)), 400, 4096, 1 << 20))
                 .containsExactly(2);
         assertThat(SegmentGroups.of(
-                        List.of(THREE.get(0), new ClosedSegment(1100, far + 2, 1, 0, 0)), 400, 4096, 1 << 20))
+                        List.of(THREE.get(0), new SegmentSummary(1100, far + 2, 1, 0, 0)), 400, 4096, 1 << 20))
                 .containsExactly(1, 1);
     }
 }

@@ -23,11 +23,11 @@ final class Ballast {
     private Ballast() {}
 
     /** Throws it off where the disk is full, and takes it on where there is room for it and more. */
-    static void trim(Disk disk, Path directory) throws IOException {
+    static void adjust(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         long free = disk.usableBytes(directory);
         if (free >= 2L * BYTES) {
-            takeOn(disk, file);
+            allocate(disk, file);
         } else if (free < BYTES && disk.exists(file)) {
             disk.deleteIfExists(file);
             LOG.log(
@@ -38,7 +38,7 @@ final class Ballast {
         }
     }
 
-    private static void takeOn(Disk disk, Path file) throws IOException {
+    private static void allocate(Disk disk, Path file) throws IOException {
         try (DiskFile out = disk.openOrCreate(file)) {
             ByteBuffer zeros = ByteBuffer.allocate(PIECE_BYTES);
             for (long at = out.size(); at < BYTES; at += PIECE_BYTES) {

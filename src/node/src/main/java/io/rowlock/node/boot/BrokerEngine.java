@@ -33,7 +33,7 @@ public class BrokerEngine implements Engine {
                         context.scheduler(),
                         context.environment().random(),
                         new ProcessLogLevels()),
-                new RunningBroker.World(
+                new RunningBroker.Dependencies(
                         context.vertx(),
                         context.directory(),
                         new Broker.Stores(context.store(), context.groupStore(), context.leadershipStore()),

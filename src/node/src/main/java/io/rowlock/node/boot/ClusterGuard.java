@@ -1,8 +1,8 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.log.DirectoryOwner;
-import io.rowlock.log.LogFormats;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.log.check.LogFormats;
+import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.postgres.EmbeddedPostgres;
 import io.rowlock.ports.Disk;
@@ -23,7 +23,7 @@ record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, bool
         implements SchemaMigration.Precondition {
 
     /** @param seen the newest metadata version that the directory has recorded */
-    static ClusterGuard of(Disk disk, Path directory, int nodeId, @Nullable HistoryMark seen) throws IOException {
+    static ClusterGuard of(Disk disk, Path directory, int nodeId, @Nullable TimelinePosition seen) throws IOException {
         DirectoryOwner owner = DirectoryOwner.read(disk, directory);
         String clusterId = seen != null ? seen.clusterId() : owner != null ? owner.clusterId() : null;
         return new ClusterGuard(directory, nodeId, clusterId, clusterId != null || holdsPartitions(disk, directory));
@@ -43,7 +43,8 @@ record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, bool
     void checkEmbedded() {
         if (used && !EmbeddedPostgres.existsIn(directory)) {
             throw rejected(
-                    "no database is configured and the directory has no embedded PostgreSQL", DatabaseContents.CURES);
+                    "no database is configured and the directory has no embedded PostgreSQL",
+                    DatabaseContents.REMEDIES);
         }
     }
 
@@ -75,10 +76,10 @@ record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, bool
             return;
         }
         if (found == null) {
-            throw rejected("the database is empty", DatabaseContents.CURES);
+            throw rejected("the database is empty", DatabaseContents.REMEDIES);
         }
         if (database.topics() == 0) {
-            throw rejected("the database holds cluster " + found + ", which has no topics", DatabaseContents.CURES);
+            throw rejected("the database holds cluster " + found + ", which has no topics", DatabaseContents.REMEDIES);
         }
         if (clusterId != null) {
             throw rejected(

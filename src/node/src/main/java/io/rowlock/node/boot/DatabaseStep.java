@@ -21,9 +21,9 @@ final class DatabaseStep implements Step {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     /** Between two tries to change a table that is in use, for those who queued behind the first one. */
-    private static final Duration PAUSE_FOR_OTHERS = Duration.ofSeconds(3);
+    private static final Duration LOCK_RETRY_PAUSE = Duration.ofSeconds(3);
 
-    private final Patience patience;
+    private final StartupWait startupWait;
     private final @Nullable EmbeddedPostgresStep embedded;
     private final String url;
     private final Pools pools;
@@ -34,12 +34,12 @@ final class DatabaseStep implements Step {
      * @param embedded null where PostgreSQL is not the node's own
      */
     DatabaseStep(
-            Patience patience,
+            StartupWait patience,
             @Nullable EmbeddedPostgresStep embedded,
             String url,
             Pools pools,
             SchemaMigration migration) {
-        this.patience = patience;
+        this.startupWait = patience;
         this.embedded = embedded;
         this.url = url;
         this.pools = pools;
@@ -54,10 +54,10 @@ final class DatabaseStep implements Step {
             Scheduler scheduler,
             Pools pools,
             SchemaMigration migration) {
-        Duration limit = embedded == null ? settings.databaseStartTimeout() : EmbeddedPostgresStep.PATIENCE;
+        Duration limit = embedded == null ? settings.databaseStartTimeout() : EmbeddedPostgresStep.START_TIMEOUT;
         String url = Objects.requireNonNullElse(
                 settings.databaseUrl(), System.getProperty("quarkus.datasource.jdbc.url", ""));
-        return new DatabaseStep(new Patience(clock, scheduler, limit), embedded, url, pools, migration);
+        return new DatabaseStep(new StartupWait(clock, scheduler, limit), embedded, url, pools, migration);
     }
 
     @Override
@@ -74,7 +74,7 @@ final class DatabaseStep implements Step {
 
     @Override
     public void giveUp() {
-        patience.giveUp();
+        startupWait.giveUp();
         if (embedded != null) {
             embedded.endWait();
         }
@@ -99,18 +99,18 @@ final class DatabaseStep implements Step {
 
     /** Returns false if it was given up. */
     private boolean retry(Attempt attempt) throws InterruptedException {
-        patience.begin();
+        startupWait.begin();
         do {
             try {
                 attempt.run();
                 return true;
             } catch (DatabaseProblem e) {
-                if (!e.isTemporary() || patience.isOver()) {
+                if (!e.isTemporary() || startupWait.isExpired()) {
                     throw unusable(e);
                 }
-                patience.tell("PostgreSQL is not there yet: " + e.getMessage());
+                startupWait.logProgress("PostgreSQL is not there yet: " + e.getMessage());
             }
-        } while (patience.pause(PAUSE));
+        } while (startupWait.pause(PAUSE));
         return false;
     }
 
@@ -123,22 +123,23 @@ final class DatabaseStep implements Step {
             } catch (SQLException e) {
                 throw DatabaseProblem.of(e);
             } catch (FlywayException e) {
-                if (!SchemaMigration.metLock(e)) {
+                if (!SchemaMigration.isLockTimeout(e)) {
                     throwIfTemporary(e);
                     throw notMigrated(
                             e, "Give the user the right to create it, or start the version of Rowlock that made it.");
                 }
                 if (!waits) {
-                    patience.begin();
+                    startupWait.begin();
                     waits = true;
                 }
-                if (patience.isOver()) {
+                if (startupWait.isExpired()) {
                     throw notMigrated(
                             e, "Others use a table that changes: see in pg_locks who does, and start the node again.");
                 }
-                patience.tell("The schema cannot be brought up to date while others use a table that changes.");
+                startupWait.logProgress(
+                        "The schema cannot be brought up to date while others use a table that changes.");
             }
-        } while (patience.pause(PAUSE_FOR_OTHERS));
+        } while (startupWait.pause(LOCK_RETRY_PAUSE));
     }
 
     private static void throwIfTemporary(FlywayException failure) throws DatabaseProblem {

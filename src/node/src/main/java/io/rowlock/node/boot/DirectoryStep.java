@@ -1,14 +1,14 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.DirectoryEpoch;
-import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.broker.cluster.membership.BrokerEpochFile;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.log.CorruptLogException;
-import io.rowlock.log.DirectoryLockedException;
-import io.rowlock.log.DirectoryOwner;
-import io.rowlock.log.ForeignDirectories;
-import io.rowlock.log.ForeignDirectoryException;
-import io.rowlock.log.LogDirectory;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.DirectoryLockedException;
+import io.rowlock.log.directory.DirectoryOwner;
+import io.rowlock.log.directory.ForeignDirectories;
+import io.rowlock.log.directory.ForeignDirectoryException;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -28,8 +28,8 @@ final class DirectoryStep implements Step {
     private final int nodeId;
     private long lockedAtNanos;
     private @Nullable LogDirectory directory;
-    private @Nullable SeenHistory seen;
-    private @Nullable DirectoryEpoch epoch;
+    private @Nullable LastSeenMetadataFile seen;
+    private @Nullable BrokerEpochFile epoch;
 
     DirectoryStep(LogEnvironment environment, Path path, int nodeId) {
         this.nodeId = nodeId;
@@ -43,12 +43,12 @@ final class DirectoryStep implements Step {
     }
 
     /** What this node saw of the cluster's metadata; after the start. */
-    SeenHistory seen() {
+    LastSeenMetadataFile seen() {
         return Objects.requireNonNull(seen);
     }
 
     /** Where it is noted under which broker epoch this node has the directory; after the start. */
-    DirectoryEpoch epoch() {
+    BrokerEpochFile epoch() {
         return Objects.requireNonNull(epoch);
     }
 
@@ -68,9 +68,9 @@ final class DirectoryStep implements Step {
             requireOwn();
             directory = LogDirectory.open(environment, path);
             lockedAtNanos = environment.clock().monotonicNanos();
-            Ballast.trim(environment.disk(), path);
-            seen = SeenHistory.open(environment.disk(), path);
-            epoch = DirectoryEpoch.open(environment.disk(), path);
+            Ballast.adjust(environment.disk(), path);
+            seen = LastSeenMetadataFile.open(environment.disk(), path);
+            epoch = BrokerEpochFile.open(environment.disk(), path);
         } catch (ForeignDirectoryException e) {
             throw new StartupException(ExitCode.DATA_DIRECTORY, String.valueOf(e.getMessage()), e);
         } catch (DirectoryLockedException e) {
@@ -103,7 +103,9 @@ final class DirectoryStep implements Step {
         if (owner != null && owner.nodeId() != nodeId) {
             throw IdentityStep.otherNode(path, owner.nodeId(), nodeId);
         }
-        if (owner == null && names.contains(ForeignDirectories.EMBEDDED_FILE) && !names.contains(SeenHistory.FILE)) {
+        if (owner == null
+                && names.contains(ForeignDirectories.EMBEDDED_FILE)
+                && !names.contains(LastSeenMetadataFile.FILE)) {
             throw new StartupException(
                     ExitCode.DATA_DIRECTORY,
                     "The data directory " + path

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class EmbeddedPostgresStep implements Step {
 
     /** How long a node waits for a server of its own, which may be recovering, or slow on a busy machine. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private final Path dataDirectory;
     private @Nullable EmbeddedPostgres postgres;
@@ -41,7 +41,7 @@ final class EmbeddedPostgresStep implements Step {
 
     void awaitReady() throws InterruptedException {
         try {
-            Objects.requireNonNull(postgres).awaitReady(PATIENCE);
+            Objects.requireNonNull(postgres).awaitReady(START_TIMEOUT);
         } catch (EmbeddedPostgresException e) {
             throw failure(e);
         }

@@ -1,14 +1,14 @@
 package io.rowlock.node.boot;
 
 import io.rowlock.broker.BrokerHealth;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.Membership;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.group.GroupStore;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.log.LogDirectory;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.Scheduler;
 import io.vertx.core.Vertx;
@@ -34,7 +34,7 @@ public interface Engine {
             MetadataStore store,
             LeadershipStore leadershipStore,
             GroupStore groupStore,
-            ClusterMetadata metadata) {}
+            MetadataCache metadata) {}
 
     /**
      * Opens the logs and the listeners; blocks until clients are served. Throws {@link StartupException} for what the

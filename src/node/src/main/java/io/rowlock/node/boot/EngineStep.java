@@ -1,6 +1,6 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.net.ListenException;
+import io.rowlock.net.server.ListenException;
 import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.NodeSettings;
 import java.util.function.Supplier;

@@ -37,13 +37,13 @@ final class IdentityStep implements Step {
     private final Claim claim;
     private final Registrations registrations;
     private final Clock clock;
-    private final Patience patience;
+    private final StartupWait startupWait;
 
     IdentityStep(Claim claim, Registrations registrations, Clock clock, Scheduler scheduler) {
         this.claim = claim;
         this.registrations = registrations;
         this.clock = clock;
-        this.patience = new Patience(clock, scheduler, WAIT_MAX);
+        this.startupWait = new StartupWait(clock, scheduler, WAIT_MAX);
     }
 
     @Override
@@ -86,7 +86,7 @@ final class IdentityStep implements Step {
     /** A killed process may have one renewal on its way. Two renewals since the lock was taken come from a live process. */
     private void rejectRunningOriginal() throws InterruptedException {
         Instant firstRenewal = null;
-        patience.begin();
+        startupWait.begin();
         do {
             Duration locked = Duration.ofNanos(clock.monotonicNanos() - claim.lockedAtNanos());
             RegisteredNode own = own(read());
@@ -107,7 +107,7 @@ final class IdentityStep implements Step {
                                 + ", or on its original: stop that process first, or give this one an empty"
                                 + " rowlock.data-dir and another rowlock.node-id.");
             }
-        } while (!patience.isOver() && patience.pause(POLL_INTERVAL));
+        } while (!startupWait.isExpired() && startupWait.pause(POLL_INTERVAL));
     }
 
     private @Nullable RegisteredNode own(List<RegisteredNode> nodes) {
@@ -131,7 +131,7 @@ final class IdentityStep implements Step {
 
     @Override
     public void giveUp() {
-        patience.giveUp();
+        startupWait.giveUp();
     }
 
     @Override

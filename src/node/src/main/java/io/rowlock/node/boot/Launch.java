@@ -1,7 +1,7 @@
 package io.rowlock.node.boot;
 
 import io.rowlock.log.LogEnvironment;
-import io.rowlock.log.OpenFiles;
+import io.rowlock.log.file.FileHandleCache;
 import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
@@ -45,7 +45,7 @@ record Launch(
                 new PermissionRepairingDisk(new RealDisk(), settings.dataDir()),
                 clock,
                 new SystemRandom(),
-                new OpenFiles(settings.openFiles()));
+                new FileHandleCache(settings.openFiles()));
         StartupSteps steps = new StartupSteps(clock);
         DirectoryStep directory = new DirectoryStep(environment, settings.dataDir(), settings.nodeId());
         steps.start(directory);

@@ -1,6 +1,6 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.Membership;
+import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -19,7 +19,7 @@ final class LeaseReminderStep implements Step {
     private volatile boolean stopped;
 
     LeaseReminderStep(Scheduler scheduler, Membership membership) {
-        this(scheduler, membership::describeLapse, warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        this(scheduler, membership::describeExpiry, warning -> LOG.log(System.Logger.Level.WARNING, warning));
     }
 
     LeaseReminderStep(Scheduler scheduler, Supplier<@Nullable String> lapse, Consumer<String> log) {
@@ -38,7 +38,7 @@ final class LeaseReminderStep implements Step {
         if (stopped) {
             return;
         }
-        scheduler.onNextBeat(INTERVAL, this::start);
+        scheduler.scheduleAligned(INTERVAL, this::start);
         String warning = lapse.get();
         if (warning != null) {
             log.accept(warning);

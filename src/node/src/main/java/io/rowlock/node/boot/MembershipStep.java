@@ -1,15 +1,15 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.DirectoryEpoch;
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.Membership;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.RegistrationResult;
-import io.rowlock.log.DirectoryOwner;
-import io.rowlock.log.LogDirectory;
-import io.rowlock.log.UnsyncedTopics;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.membership.BrokerEpochFile;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.log.directory.DirectoryOwner;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.UnsyncedTopics;
 import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.Clock;
@@ -42,7 +42,7 @@ final class MembershipStep implements Step {
             Scheduler scheduler,
             NodeSettings settings,
             LogDirectory directory,
-            DirectoryEpoch epoch,
+            BrokerEpochFile epoch,
             Membership.Listener listener) {
         this.settings = settings;
         this.directory = directory;
@@ -66,7 +66,7 @@ final class MembershipStep implements Step {
                 if (await(membership.join(), LIMIT) instanceof RegistrationResult.HeldByOther other) {
                     throw heldByOther(other);
                 }
-                directory.noteLossTold();
+                directory.markLossReported();
                 new DirectoryOwner(membership.registered().clusterId(), settings.nodeId(), directory.id())
                         .store(directory.disk(), directory.root());
                 return;
@@ -98,7 +98,7 @@ final class MembershipStep implements Step {
     }
 
     private static NodeRegistration registration(NodeSettings settings, LogDirectory directory) {
-        UnsyncedTopics lacking = directory.mayLack();
+        UnsyncedTopics lacking = directory.possiblyLostTopics();
         Map<String, Endpoint> endpoints = new HashMap<>();
         for (ListenerSettings one : settings.listeners()) {
             endpoints.put(one.name(), one.advertised());

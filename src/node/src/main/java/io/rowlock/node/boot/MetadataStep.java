@@ -1,8 +1,8 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.node.metadata.ChangeAnnouncements;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.node.metadata.ChangeNotifications;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -12,12 +12,12 @@ final class MetadataStep implements Step {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final ClusterMetadata metadata;
-    private final ChangeAnnouncements announcements;
+    private final MetadataCache metadata;
+    private final ChangeNotifications announcements;
     private final LongSupplier version;
 
     /** @param version the version to wait for, asked when the step begins */
-    MetadataStep(ClusterMetadata metadata, ChangeAnnouncements announcements, LongSupplier version) {
+    MetadataStep(MetadataCache metadata, ChangeNotifications announcements, LongSupplier version) {
         this.metadata = metadata;
         this.announcements = announcements;
         this.version = version;

@@ -1,8 +1,8 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.LeaseRenewal;
-import io.rowlock.broker.cluster.LeaseState;
-import io.rowlock.broker.cluster.Membership;
+import io.rowlock.broker.cluster.membership.LeaseState;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Objects;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 public class NodeStatus {
 
     private volatile @Nullable Membership membership;
-    private volatile @Nullable String absence = "the node is starting";
+    private volatile @Nullable String notServingReason = "the node is starting";
     private volatile Duration stuckAfter = Duration.ofHours(1);
     private volatile boolean started;
 
     /** The start has come to that step. */
-    void begins(Step step) {
-        absence = "the node is starting, and has come to this: " + step.name();
+    void onStep(Step step) {
+        notServingReason = "the node is starting, and has come to this: " + step.name();
     }
 
     /**
@@ -27,16 +27,16 @@ public class NodeStatus {
      *
      * @param hangMax for how long a thread that others wait for may hang
      */
-    void serves(Membership member, Duration hangMax) {
+    void onServing(Membership member, Duration hangMax) {
         membership = member;
         stuckAfter = hangMax;
         started = true;
-        absence = null;
+        notServingReason = null;
     }
 
     /** The stop has begun. */
-    void stops() {
-        absence = "the node is stopping";
+    void onStopping() {
+        notServingReason = "the node is stopping";
     }
 
     /** Whether the start is over, also after the stop has begun. */
@@ -45,8 +45,8 @@ public class NodeStatus {
     }
 
     /** Why no client is to be sent here, whatever else holds; null between the start and the stop. */
-    public @Nullable String absence() {
-        return absence;
+    public @Nullable String notServingReason() {
+        return notServingReason;
     }
 
     /** For how long a thread that others wait for may hang before only a restart helps. */
@@ -55,9 +55,9 @@ public class NodeStatus {
     }
 
     /** How the registration ended, until there is a new one; null while it holds. */
-    public @Nullable LeaseRenewal deposed() {
+    public @Nullable LeaseRenewal fencedReason() {
         Membership current = membership;
-        return current != null && current.lease() instanceof LeaseState.Deposed deposed ? deposed.how() : null;
+        return current != null && current.lease() instanceof LeaseState.Ended deposed ? deposed.reason() : null;
     }
 
     /** This node in its cluster; fails before it serves. */
@@ -68,7 +68,7 @@ public class NodeStatus {
     /** Since when and why the lease has lapsed; null if it has not. */
     public @Nullable String lapse() {
         Membership current = membership;
-        return current == null ? null : current.describeLapse();
+        return current == null ? null : current.describeExpiry();
     }
 
     /** How the lease stands, in a word. */
@@ -77,7 +77,7 @@ public class NodeStatus {
         if (current == null) {
             return "none";
         }
-        LeaseRenewal over = deposed();
+        LeaseRenewal over = fencedReason();
         if (over != null) {
             return over == LeaseRenewal.REPLACED ? "replaced" : "fenced";
         }

@@ -23,7 +23,7 @@ final class ProcessLogLevels implements LogLevels {
     private final Map<String, Logger> changed = new ConcurrentHashMap<>();
 
     @Override
-    public Map<String, Level> inForce() {
+    public Map<String, Level> effectiveLevels() {
         Map<String, Level> levels = new TreeMap<>();
         levels.put(ROOT, nearest(context.getLogger(ROOT_NAME)));
         List<String> names = Collections.list(context.getLoggerNames());

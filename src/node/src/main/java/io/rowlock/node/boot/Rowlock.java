@@ -63,7 +63,7 @@ public final class Rowlock {
 
     /** One sentence on stderr for what the operator can mend; everything for a defect. */
     private static int report(Throwable failure) {
-        StartupException known = StartFailure.explain(failure);
+        StartupException known = StartupErrors.explain(failure);
         if (known != null) {
             LOG.log(System.Logger.Level.DEBUG, "Why the start failed", failure);
             System.err.println(known.getMessage());

@@ -7,15 +7,15 @@ import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.vertx.http.HttpServer;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.Membership;
-import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
+import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.node.cli.Version;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
 import io.rowlock.node.database.Pools;
 import io.rowlock.node.group.PostgresGroupStore;
-import io.rowlock.node.metadata.ChangeAnnouncements;
+import io.rowlock.node.metadata.ChangeNotifications;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.RegisteredNode;
 import io.rowlock.ports.Clock;
@@ -80,7 +80,7 @@ public class RowlockApplication implements QuarkusApplication {
     public int run(String... args) throws Exception {
         launch.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         for (Step step : steps()) {
-            status.begins(step);
+            status.onStep(step);
             if (!launch.steps().start(step)) {
                 return ExitCode.OK.code();
             }
@@ -105,11 +105,11 @@ public class RowlockApplication implements QuarkusApplication {
                 settings,
                 launch.directory().directory(),
                 launch.directory().epoch(),
-                new MembershipWatch(settings.nodeId()));
-        ClusterMetadata metadata = new ClusterMetadata(store, clock, scheduler, POLL_INTERVAL);
-        SeenHistory seen = launch.directory().seen();
+                new MembershipLogger(settings.nodeId()));
+        MetadataCache metadata = new MetadataCache(store, clock, scheduler, POLL_INTERVAL);
+        LastSeenMetadataFile seen = launch.directory().seen();
         seen.follow(metadata::image);
-        store.heed(seen);
+        store.detectRollbacks(seen);
         List<Step> steps = new ArrayList<>();
         steps.add(DatabaseStep.of(
                 settings,
@@ -125,7 +125,7 @@ public class RowlockApplication implements QuarkusApplication {
         steps.add(new SnapshotStep(metadata, launch.directory().directory(), seen, scheduler));
         steps.add(new MetadataStep(
                 metadata,
-                new ChangeAnnouncements(announcementSource, failover, scheduler, metadata),
+                new ChangeNotifications(announcementSource, failover, scheduler, metadata),
                 () -> membership.membership().registered().version()));
         steps.add(new EngineStep(
                 engine,
@@ -162,7 +162,7 @@ public class RowlockApplication implements QuarkusApplication {
 
         @Override
         public void start() {
-            status.serves(membership, launch.settings().stuckAfter());
+            status.onServing(membership, launch.settings().stuckAfter());
             String addresses = launch.settings().listeners(false).stream()
                     .map(listener -> listener.host() + ":" + listener.port())
                     .collect(Collectors.joining(", "));
@@ -187,7 +187,7 @@ public class RowlockApplication implements QuarkusApplication {
 
         @Override
         public void stop() {
-            status.stops();
+            status.onStopping();
         }
     }
 }

@@ -55,7 +55,7 @@ final class SchemaMigration {
     /**
      * Waits for other nodes that migrate, and then does what is left to do.
      *
-     * @throws FlywayException if a migration failed; it left nothing behind, and {@link #metLock} tells whether to try again
+     * @throws FlywayException if a migration failed; it left nothing behind, and {@link #isLockTimeout} tells whether to try again
      */
     void run() throws SQLException {
         try (Connection connection = limited.getConnection()) {
@@ -82,7 +82,7 @@ final class SchemaMigration {
     }
 
     /** Whether the migration failed only because others used a table for too long. */
-    static boolean metLock(FlywayException failure) {
+    static boolean isLockTimeout(FlywayException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql && LOCK_NOT_AVAILABLE.equals(sql.getSQLState())) {
                 return true;

@@ -1,8 +1,8 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.SeenHistory;
-import io.rowlock.log.LogDirectory;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.node.rebuild.SnapshotWriter;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.WorkerPool;
@@ -12,10 +12,10 @@ final class SnapshotStep implements Step {
 
     private static final System.Logger LOG = System.getLogger(SnapshotStep.class.getName());
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final SnapshotWriter writer;
 
-    SnapshotStep(ClusterMetadata metadata, LogDirectory directory, SeenHistory seen, Scheduler scheduler) {
+    SnapshotStep(MetadataCache metadata, LogDirectory directory, LastSeenMetadataFile seen, Scheduler scheduler) {
         // The pool's thread ends when it is idle, so the pool needs no closing.
         WorkerPool worker = new WorkerPool(
                 "rowlock-snapshot",

@@ -58,7 +58,7 @@ final class BrokerValues {
         } catch (InvalidSettingException e) {
             String name = e.settingName();
             String value = written.getOrDefault(name, "");
-            String message = Texts.visible(String.valueOf(e.getMessage())).replaceFirst("\\.$", "");
+            String message = ValueParser.visible(String.valueOf(e.getMessage())).replaceFirst("\\.$", "");
             String original = value.equals(values.getOrDefault(name, "")) ? "" : " is '" + value + "'";
             throw new InvalidConfigException(KnownKeys.BROKER + name + original + ": " + message + ".");
         }
@@ -67,18 +67,18 @@ final class BrokerValues {
     /** Converts {@code 2Gi} or {@code 7d} to the unit in the setting's name. Returns anything else unchanged. */
     private static String withoutUnit(String name, String value) {
         if (SIZE.matcher(name).find()) {
-            Long bytes = Texts.parseBytes(value);
+            Long bytes = ValueParser.parseBytes(value);
             return bytes == null ? value : bytes.toString();
         }
         String unitName = name.substring(name.lastIndexOf('.') + 1);
         Duration unit = TIME_UNITS.get(unitName);
-        Duration time = Texts.parseDuration(value);
+        Duration time = ValueParser.parseDuration(value);
         // In a retention time, 1M could mean a month.
         if (unit == null || time == null || value.endsWith("M")) {
             return value;
         }
         if (time.toMillis() % unit.toMillis() != 0) {
-            throw Texts.wrong(KnownKeys.BROKER + name, value, "a whole number of " + unitName);
+            throw ValueParser.invalid(KnownKeys.BROKER + name, value, "a whole number of " + unitName);
         }
         return Long.toString(time.toMillis() / unit.toMillis());
     }
@@ -132,13 +132,13 @@ final class BrokerValues {
 
     private static void atLeast(String name, long value, long min, String reason) {
         if (value < min) {
-            throw Texts.wrong(KnownKeys.BROKER + name, Long.toString(value), "at least " + min + ", " + reason);
+            throw ValueParser.invalid(KnownKeys.BROKER + name, Long.toString(value), "at least " + min + ", " + reason);
         }
     }
 
     private static void atMost(String name, long value, long max, String reason) {
         if (value > max) {
-            throw Texts.wrong(KnownKeys.BROKER + name, Long.toString(value), "at most " + max + ", " + reason);
+            throw ValueParser.invalid(KnownKeys.BROKER + name, Long.toString(value), "at most " + max + ", " + reason);
         }
     }
 }

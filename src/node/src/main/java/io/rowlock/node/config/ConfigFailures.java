@@ -17,20 +17,20 @@ public final class ConfigFailures {
     private ConfigFailures() {}
 
     /** Returns null if no cause of the failure is about a setting. */
-    public static @Nullable String sentence(Throwable failure) {
+    public static @Nullable String describe(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConfigValidationException invalid && invalid.getProblemCount() > 0) {
-                return sentence(invalid.getProblem(0).getMessage());
+                return describe(invalid.getProblem(0).getMessage());
             }
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof ConfigurationException || message.startsWith("SRCFG")) {
-                return sentence(message);
+                return describe(message);
             }
         }
         return null;
     }
 
-    static String sentence(String message) {
+    static String describe(String message) {
         Matcher empty = EMPTY.matcher(message);
         if (empty.find()) {
             return empty.group(1) + " is empty: write a value, or leave the setting out.";
@@ -50,7 +50,7 @@ public final class ConfigFailures {
             String key = notConverted.group(1);
             return ValueCleanup.isSecret(key)
                     ? key + " has an invalid value: correct it."
-                    : key + " is '" + Texts.visible(notConverted.group(2)) + "', which is invalid ("
+                    : key + " is '" + ValueParser.visible(notConverted.group(2)) + "', which is invalid ("
                             + oneLine(notConverted.group(3)) + "): correct it.";
         }
         return "A setting is invalid (" + oneLine(message) + "): correct it.";

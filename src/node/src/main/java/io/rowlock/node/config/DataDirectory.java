@@ -46,9 +46,9 @@ final class DataDirectory {
             boolean unencodable =
                     e instanceof InvalidPathException && meant.chars().anyMatch(c -> c > 127);
             String advice = unencodable ? ", or set LC_ALL=C.UTF-8 for its non-ASCII characters" : "";
-            throw Texts.wrong(KEY, written, "the path of a directory (" + e.getMessage() + ")" + advice);
+            throw ValueParser.invalid(KEY, written, "the path of a directory (" + e.getMessage() + ")" + advice);
         }
-        throw Texts.wrong(
+        throw ValueParser.invalid(
                 KEY, written, "the path of a directory, such as /var/lib/rowlock, ~/rowlock or ${HOME}/rowlock");
     }
 

@@ -30,7 +30,7 @@ final class Hosts {
         } else if (host.matches(".*:\\d+")) {
             advice += ", and put the port into " + key.replaceFirst("host$", "port");
         }
-        throw Texts.wrong(key, written, advice);
+        throw ValueParser.invalid(key, written, advice);
     }
 
     static boolean isWildcard(String host) {

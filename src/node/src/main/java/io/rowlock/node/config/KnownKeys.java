@@ -38,24 +38,25 @@ final class KnownKeys {
     }
 
     /** What is wrong with a key that is not known, with the nearest one that is: one sentence. */
-    static String complaint(String key, String source) {
+    static String unknownKeyMessage(String key, String source) {
         if (key.startsWith(BROKER)) {
-            return Texts.visible(key + ": " + brokerComplaint(key.substring(BROKER.length()))) + " (" + source + ").";
+            return ValueParser.visible(key + ": " + unknownBrokerKeyMessage(key.substring(BROKER.length()))) + " ("
+                    + source + ").";
         }
         String name = key.substring(ROOT.length());
-        String advice = hint(key).isEmpty() || isKnown(BROKER + name) ? Spellings.ofKafkaName(name) : null;
-        return "Unknown setting " + Texts.visible(key) + (advice == null ? hint(key) : ": " + advice) + " (" + source
-                + ").";
+        String advice = hint(key).isEmpty() || isKnown(BROKER + name) ? SettingNameHints.ofKafkaName(name) : null;
+        return "Unknown setting " + ValueParser.visible(key) + (advice == null ? hint(key) : ": " + advice) + " ("
+                + source + ").";
     }
 
     /** Returns "; did you mean ...?" with the nearest known key, or an empty string. */
     static String hint(String key) {
-        return DidYouMean.hint(key, neighbours(key));
+        return DidYouMean.hint(key, candidateKeys(key));
     }
 
     static String variableHint(String variable) {
         return DidYouMean.hint(
-                variable, neighbours("").stream().map(KnownKeys::toVariable).toList());
+                variable, candidateKeys("").stream().map(KnownKeys::toVariable).toList());
     }
 
     static boolean isRowlockOrQuarkus(String key) {
@@ -72,7 +73,7 @@ final class KnownKeys {
         return withoutProfile(name).toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
-    private static String brokerComplaint(String name) {
+    private static String unknownBrokerKeyMessage(String name) {
         try {
             BrokerConfigs.accept(name, "");
             throw new IllegalArgumentException("known after all: " + name);
@@ -81,7 +82,7 @@ final class KnownKeys {
         }
     }
 
-    private static Collection<String> neighbours(String key) {
+    private static Collection<String> candidateKeys(String key) {
         Set<String> keys = new TreeSet<>(FIXED);
         BrokerConfigs.all().forEach(setting -> keys.add(BROKER + setting.name()));
         List<String> listeners = new ArrayList<>(List.of("client", ListenerSettings.PEER));
@@ -102,7 +103,7 @@ final class KnownKeys {
      * underscore there, so the key is found by comparing, not by translating back.
      */
     static @Nullable String ofVariable(String variable) {
-        for (String key : neighbours("")) {
+        for (String key : candidateKeys("")) {
             if (toVariable(key).equals(variable)) {
                 return key;
             }

@@ -1,6 +1,6 @@
 package io.rowlock.node.config;
 
-import io.rowlock.broker.cluster.Endpoint;
+import io.rowlock.broker.cluster.image.Endpoint;
 
 /**
  * A listener, checked.

@@ -1,6 +1,6 @@
 package io.rowlock.node.config;
 
-import io.rowlock.broker.cluster.Endpoint;
+import io.rowlock.broker.cluster.image.Endpoint;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Listeners {
     /** Checks Quarkus' HTTP address, which must not take a listener's port. Port 0 or -1 selects a free port. */
     static void checkHttp(String writtenHost, String writtenPort, List<ListenerSettings> listeners) {
         String host = Hosts.checked("quarkus.http.host", writtenHost);
-        int port = writtenPort.equals("-1") ? 0 : Texts.wholeNumber("quarkus.http.port", writtenPort, 0, 65_535);
+        int port = writtenPort.equals("-1") ? 0 : ValueParser.wholeNumber("quarkus.http.port", writtenPort, 0, 65_535);
         for (ListenerSettings listener : listeners) {
             if (listener.port() == port && Hosts.overlap(listener.host(), host)) {
                 throw new InvalidConfigException("quarkus.http.port and " + KnownKeys.LISTENERS + listener.name()
@@ -62,11 +62,11 @@ final class Listeners {
                             + " up to 62 lower-case letters, digits and hyphens.");
         }
         String portText = config.port().orElse(DEFAULT_PORTS.containsKey(name) ? "" + DEFAULT_PORTS.get(name) : "");
-        int port = Texts.wholeNumber(prefix + "port", portText, 1, 65_535);
+        int port = ValueParser.wholeNumber(prefix + "port", portText, 1, 65_535);
         String host = Hosts.checked(prefix + "host", config.host());
         String protocol = config.protocol().strip();
         if (!protocol.equals("PLAINTEXT")) {
-            throw Texts.wrong(prefix + "protocol", protocol, "PLAINTEXT, which is all that is served so far");
+            throw ValueParser.invalid(prefix + "protocol", protocol, "PLAINTEXT, which is all that is served so far");
         }
         String advertisedKey = prefix + "advertised-host";
         String advertisedHost = config.advertisedHost()
@@ -74,10 +74,11 @@ final class Listeners {
                 .map(text -> Hosts.checked(advertisedKey, text))
                 .orElseGet(() -> Hosts.isWildcard(host) ? machineName(advertisedKey) : host);
         if (!Hosts.isConnectable(advertisedHost)) {
-            throw Texts.wrong(advertisedKey, advertisedHost, "a name or an address that clients can connect to");
+            throw ValueParser.invalid(
+                    advertisedKey, advertisedHost, "a name or an address that clients can connect to");
         }
         int advertisedPort = config.advertisedPort()
-                .map(text -> Texts.wholeNumber(prefix + "advertised-port", text, 1, 65_535))
+                .map(text -> ValueParser.wholeNumber(prefix + "advertised-port", text, 1, 65_535))
                 .orElse(port);
         return new ListenerSettings(name, host, port, new Endpoint(advertisedHost, advertisedPort, protocol));
     }

@@ -108,12 +108,12 @@ public final class NodeConfigReader {
                 DISK.openOrCreate(file).close();
             }
         } catch (IOException | InvalidPathException e) {
-            throw Texts.wrong(key, value, "the path of a file that this user can create");
+            throw ValueParser.invalid(key, value, "the path of a file that this user can create");
         }
     }
 
     private static RuntimeException explained(RuntimeException failure) {
-        String sentence = ConfigFailures.sentence(failure);
+        String sentence = ConfigFailures.describe(failure);
         return sentence == null ? failure : new InvalidConfigException(sentence);
     }
 
@@ -190,7 +190,7 @@ public final class NodeConfigReader {
             for (ConfigValidationException.Problem problem : value.getProblems()) {
                 // Quarkus' own defaults, and the URL of the embedded PostgreSQL, are not known yet.
                 if (key.startsWith(KnownKeys.ROOT) || !problem.getMessage().contains("expand value quarkus.")) {
-                    throw new InvalidConfigException(ConfigFailures.sentence(problem.getMessage()));
+                    throw new InvalidConfigException(ConfigFailures.describe(problem.getMessage()));
                 }
             }
             String text = value.getValue();

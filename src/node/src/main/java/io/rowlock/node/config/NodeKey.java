@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param name with {@code <name>} where an operator chooses it
  * @param defaultValue as it would be written; empty where there is none, or where {@code meaning} says how it is found
- * @param meaning in a sentence or two
+ * @param description in a sentence or two
  */
-public record NodeKey(String name, String defaultValue, String meaning) {
+public record NodeKey(String name, String defaultValue, String description) {
 
     /** All of them, in the order in which they are read best. */
     public static final List<NodeKey> ALL = List.of(

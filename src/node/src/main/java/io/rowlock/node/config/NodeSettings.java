@@ -1,7 +1,7 @@
 package io.rowlock.node.config;
 
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -79,14 +79,14 @@ public record NodeSettings(
             @Nullable String databaseUrl,
             String databaseStartTimeout) {
         if (databaseUrl != null && !DatabaseUrl.isForPostgres(databaseUrl)) {
-            throw Texts.wrong(
+            throw ValueParser.invalid(
                     "quarkus.datasource.jdbc.url",
                     DatabaseUrl.withoutSecrets(databaseUrl),
                     "a URL such as jdbc:postgresql://host:5432/rowlock, and who enters it into quarkus.datasource.username"
                             + " and quarkus.datasource.password, or nothing for a PostgreSQL of the node's own");
         }
         return new NodeSettings(
-                Texts.wholeNumber("rowlock.node-id", node.nodeId(), 0, Integer.MAX_VALUE),
+                ValueParser.wholeNumber("rowlock.node-id", node.nodeId(), 0, Integer.MAX_VALUE),
                 dataDir,
                 node.rack()
                         .map(String::strip)
@@ -94,15 +94,15 @@ public record NodeSettings(
                         .map(NodeSettings::rack)
                         .orElse(null),
                 listeners,
-                Texts.duration("rowlock.lease.ttl", lease.ttl(), SHORTEST_TTL, LONGEST_TTL),
-                Texts.duration(
+                ValueParser.duration("rowlock.lease.ttl", lease.ttl(), SHORTEST_TTL, LONGEST_TTL),
+                ValueParser.duration(
                         "rowlock.health.stuck-after", health.stuckAfter(), Duration.ofSeconds(1), Duration.ofHours(1)),
-                Texts.oneOf("rowlock.log.durability", log.durability(), Durability.class),
+                ValueParser.oneOf("rowlock.log.durability", log.durability(), Durability.class),
                 openFiles(log.openFiles()),
-                Texts.bytes("rowlock.log.disk-reserve", log.diskReserve()),
+                ValueParser.bytes("rowlock.log.disk-reserve", log.diskReserve()),
                 broker,
                 databaseUrl,
-                Texts.duration(
+                ValueParser.duration(
                         NodeConfigReader.START_TIMEOUT,
                         databaseStartTimeout,
                         Duration.ofSeconds(1),
@@ -110,7 +110,8 @@ public record NodeSettings(
     }
 
     private static int openFiles(Optional<String> value) {
-        return value.map(text -> Texts.wholeNumber("rowlock.log.open-files", text, FEWEST_OPEN_FILES, MOST_OPEN_FILES))
+        return value.map(text ->
+                        ValueParser.wholeNumber("rowlock.log.open-files", text, FEWEST_OPEN_FILES, MOST_OPEN_FILES))
                 .orElseGet(() -> openFilesWithin(SystemLimits.openFilesMax()));
     }
 
@@ -129,7 +130,7 @@ public record NodeSettings(
                     "rowlock.rack is longer than 32767 bytes: write a name such as eu-west-1a.");
         }
         if (RACK_MISTAKE.matcher(rack).find()) {
-            throw Texts.wrong(
+            throw ValueParser.invalid(
                     "rowlock.rack",
                     rack,
                     "a name such as eu-west-1a, without stray quotes, $(...) or control characters");

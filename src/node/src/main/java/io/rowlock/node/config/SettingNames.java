@@ -74,17 +74,18 @@ final class SettingNames {
         String key = KnownKeys.withoutProfile(name);
         if (key.startsWith(KnownKeys.ROOT) && !KnownKeys.isKnown(key)) {
             throw new InvalidConfigException(
-                    KnownKeys.complaint(key, (place.startsWith("on") ? "given " : "found ") + place));
+                    KnownKeys.unknownKeyMessage(key, (place.startsWith("on") ? "given " : "found ") + place));
         }
         if (KnownKeys.isRowlockOrQuarkus(key) || CONFIG_LIBRARY.matcher(key).matches() || isReferenced(key)) {
             return;
         }
-        String advice = Spellings.ofKey(key);
+        String advice = SettingNameHints.ofKey(key);
         if (advice != null) {
             warnings.accept(key + " " + place + " is ignored: " + advice);
         } else if (forRowlock) {
             // A line without a value may be the wrapped end of a password.
-            String subject = value.isEmpty() && place.startsWith("in") ? "A line without a value" : Texts.visible(key);
+            String subject =
+                    value.isEmpty() && place.startsWith("in") ? "A line without a value" : ValueParser.visible(key);
             warnings.accept(subject + " " + place + " is ignored: it is not a Rowlock setting" + KnownKeys.hint(key));
         }
     }
@@ -98,7 +99,7 @@ final class SettingNames {
         }
         boolean injected = NOT_A_SETTING.matcher(name).matches()
                 || SERVICE_LINK.matcher(value).matches();
-        String advice = injected ? null : Spellings.ofVariable(variable);
+        String advice = injected ? null : SettingNameHints.ofVariable(variable);
         if (advice != null) {
             warnings.accept(subject + " is ignored: " + advice);
         } else if (rowlocks || name.startsWith("KAFKA_CFG_")) {

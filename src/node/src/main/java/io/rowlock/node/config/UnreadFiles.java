@@ -93,7 +93,7 @@ final class UnreadFiles {
         warnings.accept(notRead(file));
         try {
             for (String key : SettingsFile.read(disk, file).values().keySet()) {
-                String advice = Spellings.ofKey(key);
+                String advice = SettingNameHints.ofKey(key);
                 if (advice != null) {
                     warnings.accept(key + " in " + file + " is ignored: " + advice);
                 }

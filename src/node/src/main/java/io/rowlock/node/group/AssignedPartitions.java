@@ -2,8 +2,8 @@ package io.rowlock.node.group;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.group.Bytes;
-import io.rowlock.broker.group.GroupSnapshot;
+import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.protocol.MalformedMessageException;
 import io.rowlock.protocol.message.ConsumerProtocolAssignment;
 import io.vertx.core.json.JsonArray;

@@ -1,12 +1,12 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.Bytes;
-import io.rowlock.broker.group.GroupPhase;
-import io.rowlock.broker.group.GroupSlots;
-import io.rowlock.broker.group.GroupSnapshot;
-import io.rowlock.broker.group.JoinProtocol;
-import io.rowlock.broker.group.MemberSnapshot;
-import io.rowlock.broker.group.StoredText;
+import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.JoinProtocol;
+import io.rowlock.broker.group.store.MemberSnapshot;
+import io.rowlock.broker.group.store.StoredText;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 /** Reads groups with their members, and forgets them. */
 final class GroupRows {
 
-    private static final Map<String, GroupPhase> PHASES =
-            Arrays.stream(GroupPhase.values()).collect(Collectors.toMap(GroupPhase::displayName, Function.identity()));
+    private static final Map<String, ClassicGroupState> PHASES = Arrays.stream(ClassicGroupState.values())
+            .collect(Collectors.toMap(ClassicGroupState::displayName, Function.identity()));
 
     private static final String LOAD = """
             SELECT
@@ -48,14 +48,14 @@ final class GroupRows {
             SELECT slot FROM owned
             """;
 
-    private static final String NOTHING_LEFT = """
+    private static final String UNUSED_GROUPS = """
             FROM rowlock.consumer_group AS g
             WHERE g.slot = ?
               AND g.phase = 'Empty'
               AND NOT EXISTS (SELECT 1 FROM rowlock.committed_offset AS o WHERE o.group_id = g.group_id)
             """;
-    private static final String FIND_FORGETTABLE = "SELECT g.group_id " + NOTHING_LEFT + "LIMIT 1";
-    private static final String FORGET = "DELETE " + NOTHING_LEFT + "RETURNING g.group_id";
+    private static final String FIND_UNUSED = "SELECT g.group_id " + UNUSED_GROUPS + "LIMIT 1";
+    private static final String DELETE_UNUSED = "DELETE " + UNUSED_GROUPS + "RETURNING g.group_id";
 
     private GroupRows() {}
 
@@ -92,7 +92,7 @@ final class GroupRows {
 
     /** Without its members, which the following rows add. */
     private static GroupSnapshot group(ResultSet row) throws SQLException {
-        GroupPhase phase = PHASES.get(row.getString(2));
+        ClassicGroupState phase = PHASES.get(row.getString(2));
         if (phase == null) {
             throw new SQLException("rowlock.consumer_group has a phase that this version does not know");
         }
@@ -136,20 +136,20 @@ final class GroupRows {
             throws SQLException {
         try (PreparedStatement delete = connection.prepareStatement(DELETE)) {
             SlotRows.bind(delete, held);
-            delete.setObject(3, Columns.shorts(groupIds, GroupSlots::of));
-            delete.setObject(4, Columns.groupIds(groupIds, id -> id));
-            return SlotRows.lost(delete, held);
+            delete.setObject(3, UnnestColumns.shorts(groupIds, GroupSlots::of));
+            delete.setObject(4, UnnestColumns.groupIds(groupIds, id -> id));
+            return SlotRows.executeAndGetLost(delete, held);
         }
     }
 
     /** Whether a slot has groups with neither members nor offsets, as far as can be told without a lock. */
-    static boolean hasForgettable(Connection connection, int slot) throws SQLException {
-        return !ids(connection, FIND_FORGETTABLE, slot).isEmpty();
+    static boolean hasUnused(Connection connection, int slot) throws SQLException {
+        return !ids(connection, FIND_UNUSED, slot).isEmpty();
     }
 
     /** Deletes them; the caller has the slot for itself, so that nobody commits to them meanwhile. Returns their ids. */
-    static List<String> forget(Connection connection, int slot) throws SQLException {
-        return ids(connection, FORGET, slot);
+    static List<String> deleteUnused(Connection connection, int slot) throws SQLException {
+        return ids(connection, DELETE_UNUSED, slot);
     }
 
     private static List<String> ids(Connection connection, String sql, int slot) throws SQLException {

@@ -1,9 +1,9 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.KeptCommits;
-import io.rowlock.broker.group.OffsetCommit;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.StoredText;
+import io.rowlock.broker.group.store.CommitBatchResult;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.StoredText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -35,7 +35,7 @@ final class OffsetCommitRows {
                 group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at, expires_at)
             """;
 
-    private static final String INSTEAD = """
+    private static final String ON_CONFLICT = """
             ON CONFLICT (group_id, topic_id, partition_index) DO UPDATE
             SET committed_offset = excluded.committed_offset,
                 leader_epoch = excluded.leader_epoch,
@@ -54,7 +54,7 @@ final class OffsetCommitRows {
                 ?, ?, ?, ?, ?, ?, clock_timestamp(),
                 CASE WHEN ? THEN clock_timestamp() + ? * interval '1 millisecond' END
             FROM owned
-            """ + INSTEAD;
+            """ + ON_CONFLICT;
 
     private static final String GIVEN = """
             unnest(
@@ -63,17 +63,18 @@ final class OffsetCommitRows {
             JOIN owned USING (slot)
             """;
 
-    private static final String OF_EACH = """
+    private static final String SELECT_ROWS = """
             SELECT
                 group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, clock_timestamp(),
                 CASE WHEN retention_ms >= 0 THEN clock_timestamp() + retention_ms * interval '1 millisecond' END
             """;
 
-    private static final String MANY =
-            SlotRows.OWNED + ", kept AS (" + INTO + OF_EACH + "FROM " + GIVEN + INSTEAD + ") SELECT slot FROM owned";
+    private static final String MANY = SlotRows.OWNED + ", kept AS (" + INTO + SELECT_ROWS + "FROM " + GIVEN
+            + ON_CONFLICT + ") SELECT slot FROM owned";
 
-    private static final String MANY_TO_ANY_GROUP = SlotRows.OWNED + ", given AS MATERIALIZED (SELECT c.* FROM " + GIVEN
-            + """
+    private static final String MANY_CREATING_GROUPS =
+            SlotRows.OWNED + ", given AS MATERIALIZED (SELECT c.* FROM " + GIVEN
+                    + """
             ), new_group AS (
                 INSERT INTO rowlock.consumer_group (group_id, slot)
                 SELECT DISTINCT group_id, slot
@@ -81,8 +82,8 @@ final class OffsetCommitRows {
                 ORDER BY group_id
                 ON CONFLICT (group_id) DO NOTHING
             ), kept AS (
-            """ + INTO + OF_EACH + "FROM given JOIN rowlock.topic USING (topic_id) " + INSTEAD
-            + """
+            """ + INTO + SELECT_ROWS + "FROM given JOIN rowlock.topic USING (topic_id) " + ON_CONFLICT
+                    + """
             )
             SELECT slot, NULL::uuid FROM owned
             UNION ALL
@@ -99,17 +100,17 @@ final class OffsetCommitRows {
      * @param connection in auto-commit mode
      * @param commits no key twice
      */
-    static KeptCommits write(Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits)
+    static CommitBatchResult write(Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits)
             throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 if (attempt > 1) {
-                    return toAnyGroup(connection, held, commits);
+                    return writeCreatingGroups(connection, held, commits);
                 }
                 Set<Integer> lost = held.size() == 1 && commits.size() == 1
-                        ? one(connection, held, commits.iterator().next())
-                        : many(connection, held, commits);
-                return new KeptCommits(lost, Set.of());
+                        ? writeOne(connection, held, commits.iterator().next())
+                        : writeMany(connection, held, commits);
+                return new CommitBatchResult(lost, Set.of());
             } catch (SQLException e) {
                 if (attempt == ATTEMPTS || !FOREIGN_KEY_VIOLATION.equals(e.getSQLState())) {
                     throw e;
@@ -118,7 +119,7 @@ final class OffsetCommitRows {
         }
     }
 
-    private static Set<Integer> one(Connection connection, Map<Integer, Long> held, OffsetCommit offset)
+    private static Set<Integer> writeOne(Connection connection, Map<Integer, Long> held, OffsetCommit offset)
             throws SQLException {
         OffsetKey key = offset.key();
         Map.Entry<Integer, Long> slot = held.entrySet().iterator().next();
@@ -137,17 +138,17 @@ final class OffsetCommitRows {
         }
     }
 
-    private static Set<Integer> many(Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits)
-            throws SQLException {
+    private static Set<Integer> writeMany(
+            Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
         try (PreparedStatement commit = connection.prepareStatement(MANY)) {
             bind(commit, held, commits);
-            return SlotRows.lost(commit, held);
+            return SlotRows.executeAndGetLost(commit, held);
         }
     }
 
-    private static KeptCommits toAnyGroup(
+    private static CommitBatchResult writeCreatingGroups(
             Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
-        try (PreparedStatement commit = connection.prepareStatement(MANY_TO_ANY_GROUP)) {
+        try (PreparedStatement commit = connection.prepareStatement(MANY_CREATING_GROUPS)) {
             bind(commit, held, commits);
             Set<Integer> lost = new HashSet<>(held.keySet());
             Set<UUID> missing = new HashSet<>();
@@ -161,7 +162,7 @@ final class OffsetCommitRows {
                     }
                 }
             }
-            return new KeptCommits(lost, missing);
+            return new CommitBatchResult(lost, missing);
         }
     }
 
@@ -169,10 +170,10 @@ final class OffsetCommitRows {
             throws SQLException {
         SlotRows.bind(commit, held);
         OffsetRows.bindKeys(commit, commits.stream().map(OffsetCommit::key).toList());
-        commit.setObject(7, Columns.longs(commits, OffsetCommit::offset));
-        commit.setObject(8, Columns.ints(commits, OffsetCommit::leaderEpoch));
-        commit.setObject(9, Columns.texts(commits, OffsetCommit::metadata));
-        commit.setObject(10, Columns.longs(commits, one -> retentionMs(one.retention())));
+        commit.setObject(7, UnnestColumns.longs(commits, OffsetCommit::offset));
+        commit.setObject(8, UnnestColumns.ints(commits, OffsetCommit::leaderEpoch));
+        commit.setObject(9, UnnestColumns.texts(commits, OffsetCommit::metadata));
+        commit.setObject(10, UnnestColumns.longs(commits, one -> retentionMs(one.retention())));
     }
 
     private static long retentionMs(@Nullable Duration retention) {

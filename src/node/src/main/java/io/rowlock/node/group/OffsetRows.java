@@ -1,10 +1,10 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.CommittedOffset;
-import io.rowlock.broker.group.GroupSlots;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.OffsetQuery;
-import io.rowlock.broker.group.StoredText;
+import io.rowlock.broker.group.store.CommittedOffset;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.StoredText;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -89,23 +89,24 @@ final class OffsetRows {
         try (PreparedStatement delete = connection.prepareStatement(DELETE)) {
             SlotRows.bind(delete, held);
             bindKeys(delete, keys);
-            return SlotRows.lost(delete, held);
+            return SlotRows.executeAndGetLost(delete, held);
         }
     }
 
     /** Parameters 3 to 6. */
     static void bindKeys(PreparedStatement write, List<OffsetKey> keys) throws SQLException {
-        write.setObject(3, Columns.shorts(keys, key -> GroupSlots.of(key.groupId())));
-        write.setObject(4, Columns.groupIds(keys, OffsetKey::groupId));
+        write.setObject(3, UnnestColumns.shorts(keys, key -> GroupSlots.of(key.groupId())));
+        write.setObject(4, UnnestColumns.groupIds(keys, OffsetKey::groupId));
         write.setArray(
                 5,
                 uuids(
                         write.getConnection(),
                         keys.stream().map(OffsetKey::topicId).toList()));
-        write.setObject(6, Columns.ints(keys, OffsetKey::partition));
+        write.setObject(6, UnnestColumns.ints(keys, OffsetKey::partition));
     }
 
-    static List<List<CommittedOffset>> fetch(Connection connection, List<OffsetQuery> queries) throws SQLException {
+    static List<List<CommittedOffset>> fetch(Connection connection, List<CommittedOffsetQuery> queries)
+            throws SQLException {
         List<List<CommittedOffset>> answers = new ArrayList<>(queries.size());
         List<Integer> whole = new ArrayList<>();
         List<Integer> pairs = new ArrayList<>();
@@ -123,12 +124,14 @@ final class OffsetRows {
             }
         }
         try (PreparedStatement fetch = connection.prepareStatement(FETCH)) {
-            fetch.setObject(1, Columns.ints(whole, number -> number));
+            fetch.setObject(1, UnnestColumns.ints(whole, number -> number));
             fetch.setObject(
-                    2, Columns.groupIds(whole, number -> queries.get(number).groupId()));
-            fetch.setObject(3, Columns.ints(pairs, number -> number));
+                    2,
+                    UnnestColumns.groupIds(whole, number -> queries.get(number).groupId()));
+            fetch.setObject(3, UnnestColumns.ints(pairs, number -> number));
             fetch.setObject(
-                    4, Columns.groupIds(pairs, number -> queries.get(number).groupId()));
+                    4,
+                    UnnestColumns.groupIds(pairs, number -> queries.get(number).groupId()));
             fetch.setArray(5, uuids(connection, topics));
             try (ResultSet rows = fetch.executeQuery()) {
                 while (rows.next()) {

@@ -3,16 +3,16 @@ package io.rowlock.node.group;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
-import io.rowlock.broker.group.CommittedOffset;
-import io.rowlock.broker.group.GroupSnapshot;
-import io.rowlock.broker.group.GroupStore;
-import io.rowlock.broker.group.KeptCommits;
-import io.rowlock.broker.group.OffsetCommit;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.OffsetQuery;
-import io.rowlock.broker.group.SlotGrant;
-import io.rowlock.broker.group.SlotHolder;
-import io.rowlock.broker.group.WriteRules;
+import io.rowlock.broker.group.store.CommitBatchResult;
+import io.rowlock.broker.group.store.CommittedOffset;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupWriteValidator;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.SlotGrant;
+import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metadata.StoreThreads;
 import io.rowlock.node.metadata.Transaction;
@@ -102,29 +102,29 @@ public class PostgresGroupStore implements GroupStore {
     @Override
     public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> groups) {
         return writer.callOnce(() -> {
-            WriteRules.checkGroups(held, groups);
-            GroupRowsWrite write = new GroupRowsWrite(groups);
+            GroupWriteValidator.checkGroups(held, groups);
+            GroupUpsert write = new GroupUpsert(groups);
             return statement(connection -> write.run(connection, held));
         });
     }
 
     @Override
-    public CompletionStage<KeptCommits> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         return writer.callOnce(() -> {
-            Collection<OffsetCommit> last = WriteRules.lastOfEach(held, commits);
+            Collection<OffsetCommit> last = GroupWriteValidator.lastPerKey(held, commits);
             return statement(connection -> OffsetCommitRows.write(connection, held, last));
         });
     }
 
     @Override
-    public CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<OffsetQuery> queries) {
+    public CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<CommittedOffsetQuery> queries) {
         return others.call(() -> statement(connection -> OffsetRows.fetch(connection, queries)));
     }
 
     @Override
     public CompletionStage<Set<Integer>> deleteOffsets(Map<Integer, Long> held, List<OffsetKey> offsets) {
         return writer.callOnce(() -> {
-            offsets.forEach(key -> WriteRules.checkGroup(held, key.groupId()));
+            offsets.forEach(key -> GroupWriteValidator.checkGroup(held, key.groupId()));
             return statement(connection -> OffsetRows.delete(connection, held, offsets));
         });
     }
@@ -132,7 +132,7 @@ public class PostgresGroupStore implements GroupStore {
     @Override
     public CompletionStage<Set<Integer>> deleteGroups(Map<Integer, Long> held, Set<String> groupIds) {
         return writer.callOnce(() -> {
-            groupIds.forEach(id -> WriteRules.checkGroup(held, id));
+            groupIds.forEach(id -> GroupWriteValidator.checkGroup(held, id));
             return statement(connection -> GroupRows.delete(connection, held, groupIds));
         });
     }
@@ -152,13 +152,14 @@ public class PostgresGroupStore implements GroupStore {
     private List<String> expire(int slot, long epoch, Duration retention) throws SQLException {
         boolean forgettable = statement(connection -> {
             OffsetRows.expire(connection, slot, epoch, retention);
-            return GroupRows.hasForgettable(connection, slot);
+            return GroupRows.hasUnused(connection, slot);
         });
         if (!forgettable) {
             return List.of();
         }
-        return transaction(connection ->
-                SlotRows.lockAlone(connection, slot, epoch) ? GroupRows.forget(connection, slot) : List.of());
+        return transaction(connection -> SlotRows.lockExclusively(connection, slot, epoch)
+                ? GroupRows.deleteUnused(connection, slot)
+                : List.of());
     }
 
     /** Each statement a transaction. */

@@ -1,8 +1,8 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.GroupSlots;
-import io.rowlock.broker.group.SlotGrant;
-import io.rowlock.broker.group.SlotHolder;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.SlotGrant;
+import io.rowlock.broker.group.store.SlotHolder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -76,7 +76,7 @@ final class SlotRows {
             RETURNING slot
             """;
 
-    private static final String LOCK_ALONE = """
+    private static final String LOCK_EXCLUSIVELY = """
             SELECT 1 FROM rowlock.coordinator_slot WHERE slot = ? AND epoch = ? FOR UPDATE
             """;
 
@@ -90,7 +90,7 @@ final class SlotRows {
                 int node = rows.getInt("node_id");
                 boolean nobody = rows.wasNull();
                 holders[rows.getInt("slot")] = new SlotHolder(
-                        nobody ? SlotHolder.NOBODY : node,
+                        nobody ? SlotHolder.NO_NODE : node,
                         rows.getLong("broker_epoch"),
                         rows.getLong("epoch"),
                         !nobody && !rows.getBoolean("alive"));
@@ -135,7 +135,7 @@ final class SlotRows {
             take.setLong(2, brokerEpoch);
             take.setInt(3, nodeId);
             take.setLong(4, brokerEpoch);
-            take.setObject(5, Columns.shorts(slots));
+            take.setObject(5, UnnestColumns.shorts(slots));
             Map<Integer, SlotGrant> held = new HashMap<>();
             try (ResultSet rows = take.executeQuery()) {
                 while (rows.next()) {
@@ -150,14 +150,14 @@ final class SlotRows {
     static Set<Integer> release(Connection connection, Map<Integer, Long> held) throws SQLException {
         Set<Integer> own = lock(connection, held, true);
         try (PreparedStatement release = connection.prepareStatement(RELEASE)) {
-            release.setObject(1, Columns.shorts(own));
+            release.setObject(1, UnnestColumns.shorts(own));
             return slots(release);
         }
     }
 
     /** Waits until nobody writes in this slot, and keeps others from it until the transaction's end. False if it is lost. */
-    static boolean lockAlone(Connection connection, int slot, long epoch) throws SQLException {
-        return exists(connection, LOCK_ALONE, slot, epoch);
+    static boolean lockExclusively(Connection connection, int slot, long epoch) throws SQLException {
+        return exists(connection, LOCK_EXCLUSIVELY, slot, epoch);
     }
 
     private static boolean exists(Connection connection, String sql, int first, long second) throws SQLException {
@@ -184,7 +184,7 @@ final class SlotRows {
     }
 
     /** Runs a statement that answers with its slots that were still held; returns those that were not. */
-    static Set<Integer> lost(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
+    static Set<Integer> executeAndGetLost(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
         Set<Integer> lost = new HashSet<>(held.keySet());
         lost.removeAll(slots(write));
         return lost;

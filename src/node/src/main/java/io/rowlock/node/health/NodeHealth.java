@@ -1,7 +1,7 @@
 package io.rowlock.node.health;
 
 import io.rowlock.broker.BrokerHealth;
-import io.rowlock.broker.cluster.LeaseRenewal;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.node.boot.Engine;
 import io.rowlock.node.boot.NodeStatus;
 import jakarta.enterprise.inject.Produces;
@@ -47,7 +47,7 @@ public class NodeHealth {
 
     /** What the engine says is wrong, unless the node does not serve for another reason. */
     private @Nullable String wrong(Function<BrokerHealth, @Nullable String> question) {
-        String absence = status.absence();
+        String absence = status.notServingReason();
         BrokerHealth health = engine.health();
         if (absence != null || health == null) {
             return absence == null ? "the node does not serve" : absence;
@@ -58,7 +58,7 @@ public class NodeHealth {
     @Produces
     @Startup
     HealthCheck started() {
-        return () -> response("start", status.hasStarted() ? null : status.absence());
+        return () -> response("start", status.hasStarted() ? null : status.notServingReason());
     }
 
     /** Where the id is another's, this process ends by itself, if it still can. */
@@ -67,7 +67,9 @@ public class NodeHealth {
     HealthCheck identity() {
         return () -> response(
                 "identity",
-                status.deposed() == LeaseRenewal.REPLACED ? "another process has taken over this node's id" : null);
+                status.fencedReason() == LeaseRenewal.REPLACED
+                        ? "another process has taken over this node's id"
+                        : null);
     }
 
     @Produces
@@ -75,7 +77,7 @@ public class NodeHealth {
     HealthCheck threads() {
         return () -> {
             BrokerHealth health = engine.health();
-            return response("threads", health == null ? null : health.stuck(status.stuckAfter()));
+            return response("threads", health == null ? null : health.stuckThread(status.stuckAfter()));
         };
     }
 
@@ -87,7 +89,7 @@ public class NodeHealth {
 
     private static @Nullable String unanswered(BrokerHealth health) {
         try {
-            return health.unanswered().toCompletableFuture().get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+            return health.unresponsiveListener().toCompletableFuture().get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             return "an event loop hangs, and with it the connections that it has";
         } catch (ExecutionException e) {
@@ -101,7 +103,7 @@ public class NodeHealth {
     @Produces
     @Readiness
     HealthCheck replicas() {
-        return () -> response("replicas", wrong(BrokerHealth::behind));
+        return () -> response("replicas", wrong(BrokerHealth::laggingReplicas));
     }
 
     /** A lease that lapsed because PostgreSQL is away for all does not count: the node goes on serving, as do the others. */
@@ -109,8 +111,8 @@ public class NodeHealth {
     @Readiness
     HealthCheck lease() {
         return () -> {
-            String wrong = status.deposed() == null
-                    ? wrong(BrokerHealth::cutOff)
+            String wrong = status.fencedReason() == null
+                    ? wrong(BrokerHealth::isolation)
                     : "the other nodes took this one for dead; it registers anew by itself";
             HealthCheckResponseBuilder response = describe("lease", wrong).withData("lease", status.lease());
             String lapse = status.lapse();

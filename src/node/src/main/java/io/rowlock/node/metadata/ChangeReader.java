@@ -1,7 +1,7 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.MetadataReader;
 import java.sql.Array;
 import java.sql.Connection;
@@ -93,7 +93,7 @@ final class ChangeReader {
 
     /** Null where they are not all known, so that everything must be read. */
     private static @Nullable Changes changes(Sql sql, long since, long version) {
-        if (since <= 0 || since > version || version - since > ClusterLock.VERSIONS_KEPT) {
+        if (since <= 0 || since > version || version - since > ClusterLock.VERSIONS_RETAINED) {
             return null;
         }
         Changes changes = new Changes();

@@ -1,9 +1,9 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.WritePriority;
 import io.rowlock.broker.cluster.rules.ChangeSummary;
 import io.rowlock.broker.cluster.rules.MetadataReader;
 import io.rowlock.broker.cluster.rules.MetadataTransaction;
+import io.rowlock.broker.cluster.store.WritePriority;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Set;
@@ -20,7 +20,7 @@ import java.util.function.Function;
 final class ClusterLock {
 
     /** A node that is more versions behind reads everything. */
-    static final int VERSIONS_KEPT = 1_000;
+    static final int VERSIONS_RETAINED = 1_000;
 
     /**
      * A version lists at most this many topics. Beyond that, nodes read everything, or scan for the partitions of that version.
@@ -54,7 +54,7 @@ final class ClusterLock {
     private ClusterLock() {}
 
     /** Locks the row. This is the first statement of every transaction that changes metadata. */
-    static MetadataReader.Cluster take(Sql sql, WritePriority priority) {
+    static MetadataReader.Cluster acquire(Sql sql, WritePriority priority) {
         if (priority == WritePriority.BULK) {
             sql.update(JOIN_BULK_QUEUE);
         }
@@ -77,7 +77,7 @@ final class ClusterLock {
 
     /** Runs {@code rule} under the lock and writes its changes. The caller commits. */
     static <T> T transact(Sql sql, WritePriority priority, Function<MetadataTransaction, T> rule) {
-        MetadataTransaction tx = new MetadataTransaction(new PostgresReader(sql, take(sql, priority)));
+        MetadataTransaction tx = new MetadataTransaction(new PostgresReader(sql, acquire(sql, priority)));
         T result = rule.apply(tx);
         tx.writeTo(new PostgresWriter(sql, tx));
         if (!tx.summary().isEmpty()) {
@@ -102,6 +102,6 @@ final class ClusterLock {
                 manyPartitions,
                 everything,
                 changed.brokerConfigs());
-        sql.update(FORGET_CHANGES, tx.version() - VERSIONS_KEPT);
+        sql.update(FORGET_CHANGES, tx.version() - VERSIONS_RETAINED);
     }
 }

@@ -1,11 +1,11 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.HistoryStanding;
-import io.rowlock.broker.cluster.HistoryWitness;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.WritePriority;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.rules.RestoreRules;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.store.WritePriority;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -19,44 +19,43 @@ import javax.sql.DataSource;
  * the topics, raises all epochs, and makes each partition wait for the reports of its replicas.
  *
  * @param image topics and settings, with the leader epochs as of its version
- * @param marks the newest version that each node has seen
+ * @param positions the newest version that each node has seen
  * @param nodes all nodes that may hold replicas
  */
-public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<Integer> nodes)
-        implements HistoryWitness {
+public record ClusterRebuild(MetadataImage image, List<TimelinePosition> positions, Set<Integer> nodes)
+        implements LastSeenMetadata {
 
     /**
      * An upper bound of the producer ids that one metadata version uses up. A version allocates at most one block. A new history
-     * skips {@link HistoryStanding#PRODUCER_IDS_MARGIN} ids, and {@link HistoryStanding#MARGIN} versions with them.
+     * skips {@link RollbackCheck#PRODUCER_IDS_MARGIN} ids, and {@link RollbackCheck#MARGIN} versions with them.
      */
-    private static final long PRODUCER_IDS_PER_VERSION =
-            2 * HistoryStanding.PRODUCER_IDS_MARGIN / HistoryStanding.MARGIN;
+    private static final long PRODUCER_IDS_PER_VERSION = 2 * RollbackCheck.PRODUCER_IDS_MARGIN / RollbackCheck.MARGIN;
 
     /** Assumed if no node has recorded a version. */
     private static final long UNKNOWN_VERSION = 100_000_000;
 
     private static final UUID NO_ID = new UUID(0, 0);
 
-    private static final String END_HISTORY = """
+    private static final String END_TIMELINE = """
             INSERT INTO rowlock.former_history (history_id, last_version) VALUES (?, ?) ON CONFLICT DO NOTHING
             """;
 
     /** Runs {@code work} in one transaction that holds the cluster's lock. */
     public static <T> T underLock(DataSource dataSource, Transaction.Work<T> work) throws SQLException {
         return Transaction.run(dataSource, connection -> {
-            ClusterLock.take(new Sql(connection), WritePriority.ELECTION);
+            ClusterLock.acquire(new Sql(connection), WritePriority.ELECTION);
             return work.on(connection);
         });
     }
 
     /** Whether a rebuild or a restore has ended the history of one of these marks. */
-    public static boolean hasEnded(Connection connection, List<HistoryMark> marks) throws SQLException {
+    public static boolean hasEnded(Connection connection, List<TimelinePosition> marks) throws SQLException {
         try {
             return new Sql(connection)
                     .single(
                             "SELECT EXISTS (SELECT 1 FROM rowlock.former_history WHERE history_id = ANY (?))",
                             row -> row.getBoolean(1),
-                            Sql.column("uuid", marks, HistoryMark::history));
+                            Sql.column("uuid", marks, TimelinePosition::timeline));
         } catch (Sql.Failure e) {
             throw e.checked();
         }
@@ -69,7 +68,7 @@ public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<I
      */
     public void write(Connection connection, Set<Integer> lostNodes) {
         Sql sql = new Sql(connection);
-        HistoryMark seen = latest();
+        TimelinePosition seen = latest();
         String clusterId = image.clusterId();
         // Nodes may have registered in the cluster that this one replaces.
         sql.update("DELETE FROM rowlock.node");
@@ -78,10 +77,11 @@ public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<I
         sql.update(
                 "UPDATE rowlock.producer_id SET next_id = greatest(next_id, ?)",
                 Math.multiplyExact(seen.version(), PRODUCER_IDS_PER_VERSION));
-        HistoryStanding empty = new HistoryStanding(new HistoryMark(clusterId, seen.history(), 0, NO_ID), null, false);
-        ClusterLock.transact(sql, WritePriority.ELECTION, tx -> RestoreRules.startHistory(tx, seen, empty, this));
-        for (HistoryMark mark : marks) {
-            sql.update(END_HISTORY, mark.history(), mark.version());
+        RollbackCheck empty =
+                new RollbackCheck(new TimelinePosition(clusterId, seen.timeline(), 0, NO_ID), null, false);
+        ClusterLock.transact(sql, WritePriority.ELECTION, tx -> RestoreRules.startTimeline(tx, seen, empty, this));
+        for (TimelinePosition mark : positions) {
+            sql.update(END_TIMELINE, mark.timeline(), mark.version());
         }
         for (int node : lostNodes) {
             sql.update("SELECT rowlock.go_on_without(?)", node);
@@ -89,16 +89,16 @@ public record ClusterRebuild(MetadataImage image, List<HistoryMark> marks, Set<I
     }
 
     @Override
-    public HistoryMark latest() {
-        HistoryMark newest = marks.stream()
-                .max(Comparator.comparingLong(HistoryMark::version))
-                .orElse(new HistoryMark(image.clusterId(), NO_ID, UNKNOWN_VERSION, NO_ID));
-        return new HistoryMark(
-                image.clusterId(), newest.history(), Math.max(newest.version(), image.version()), newest.change());
+    public TimelinePosition latest() {
+        TimelinePosition newest = positions.stream()
+                .max(Comparator.comparingLong(TimelinePosition::version))
+                .orElse(new TimelinePosition(image.clusterId(), NO_ID, UNKNOWN_VERSION, NO_ID));
+        return new TimelinePosition(
+                image.clusterId(), newest.timeline(), Math.max(newest.version(), image.version()), newest.changeId());
     }
 
     @Override
-    public void saw(HistoryMark mark) {
+    public void advanceTo(TimelinePosition mark) {
         throw new UnsupportedOperationException("a rebuild does not write to data directories");
     }
 }

@@ -22,8 +22,9 @@ public record DatabaseContents(
     public static final String REBUILD_TABLE = "rowlock.rebuild_directory";
 
     /** The safe cures for a database that lacks the cluster of a data directory. None of them deletes records. */
-    public static final String CURES = "check quarkus.datasource.jdbc.url, restore the database from a backup, or stop"
-            + " the nodes and rebuild it from their data directories (start with 'rebuild --dry-run').";
+    public static final String REMEDIES =
+            "check quarkus.datasource.jdbc.url, restore the database from a backup, or stop"
+                    + " the nodes and rebuild it from their data directories (start with 'rebuild --dry-run').";
 
     private static final DatabaseContents EMPTY = new DatabaseContents(null, 0, List.of(), false);
 

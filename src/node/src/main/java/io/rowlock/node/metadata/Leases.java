@@ -1,6 +1,6 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.LeaseRenewal;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
 import java.time.Duration;
 import java.util.Collection;
 

@@ -1,8 +1,8 @@
 package io.rowlock.node.metadata;
 
 import io.quarkus.hibernate.orm.panache.PanacheEntityBase;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeState;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.Column;
 import jakarta.persistence.ElementCollection;

@@ -1,8 +1,8 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Standby;
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.StoredPartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -103,7 +103,7 @@ final class PartitionRows {
                 parse(row.getString(8)),
                 parse(row.getString(9)),
                 parse(row.getString(10)),
-                new Standby(row.getInt(11), parse(row.getString(12))));
+                new EligibleLeaderReplicas(row.getInt(11), parse(row.getString(12))));
     }
 
     private List<Integer> parse(@Nullable String literal) {
@@ -144,9 +144,9 @@ final class PartitionRows {
                 literals(infos, PartitionInfo::offlineReplicas),
                 literals(infos, PartitionInfo::addingReplicas),
                 literals(infos, PartitionInfo::removingReplicas),
-                numbers(infos, p -> p.standby().minInSync()),
-                literals(infos, p -> p.standby().replicas()),
-                numbers(partitions.values(), StoredPartition::lastInSync));
+                numbers(infos, p -> p.elr().minIsr()),
+                literals(infos, p -> p.elr().replicas()),
+                numbers(partitions.values(), StoredPartition::lastIsrMember));
         if (written != infos.size()) {
             throw new IllegalStateException(
                     "Wrote " + written + " of " + infos.size() + " partitions under the cluster lock");

@@ -5,15 +5,15 @@ import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.hibernate.orm.panache.Panache;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.rowlock.broker.cluster.HistoryWitness;
-import io.rowlock.broker.cluster.LeaseRenewal;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.PartitionProgress;
-import io.rowlock.broker.cluster.RetentionReport;
-import io.rowlock.broker.cluster.WriteBatches;
-import io.rowlock.broker.cluster.WritePriority;
+import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.rules.MetadataTransaction;
 import io.rowlock.broker.cluster.rules.StateMachineStore;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
+import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.RetentionReport;
+import io.rowlock.broker.cluster.store.WriteBatches;
+import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metrics.SqlPool;
 import jakarta.annotation.PreDestroy;
@@ -35,7 +35,7 @@ import org.hibernate.Session;
 
 /**
  * The cluster's metadata in PostgreSQL. Leases have a thread and a connection of their own, so that no slow query can
- * make one lapse. Hints come from the changes of this node alone; of other nodes' {@link ChangeAnnouncements} tells.
+ * make one lapse. Hints come from the changes of this node alone; of other nodes' {@link ChangeNotifications} tells.
  *
  * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, and so one connection. The other threads stay free for
  * elections and for reading changes. {@link ClusterLock} orders the two priorities across nodes.
@@ -68,7 +68,7 @@ public class PostgresMetadataStore extends StateMachineStore {
     private final StoreThreads bulkThread;
     private final StoreThreads leaseThread;
     private final List<Runnable> hints = new CopyOnWriteArrayList<>();
-    private volatile StoreHistory history;
+    private volatile RollbackGuard rollbackGuard;
 
     @Inject
     PostgresMetadataStore(AgroalDataSource dataSource, @DataSource("lease") AgroalDataSource leaseSource) {
@@ -80,19 +80,20 @@ public class PostgresMetadataStore extends StateMachineStore {
                 new StoreThreads("metadata-bulk", 1, QUEUED, ATTEMPTS, () -> dataSource.flush(FlushMode.IDLE));
         this.leaseThread =
                 new StoreThreads("metadata-lease", 1, LEASES_QUEUED, 2, () -> leaseSource.flush(FlushMode.IDLE));
-        this.history = new StoreHistory(dataSource, HistoryWitness.NONE);
+        this.rollbackGuard = new RollbackGuard(dataSource, LastSeenMetadata.NONE);
     }
 
     /** From now on PostgreSQL is held against what {@code witness} has seen; to be called before anything is asked. */
-    public void heed(HistoryWitness witness) {
-        history = new StoreHistory(dataSource, witness);
+    public void detectRollbacks(LastSeenMetadata witness) {
+        rollbackGuard = new RollbackGuard(dataSource, witness);
     }
 
     @Override
     protected <T> CompletionStage<T> transact(Mode mode, Function<MetadataTransaction, T> rule) {
         return switch (mode) {
-            case UNLOCKED, DRY_RUN -> threads.call(() -> history.guard(() -> unlocked(rule, mode == Mode.UNLOCKED)));
-            case REGISTRATION -> threads.call(() -> history.guardBefore(() -> inJtaTransaction(rule)));
+            case UNLOCKED, DRY_RUN ->
+                threads.call(() -> rollbackGuard.guard(() -> unlocked(rule, mode == Mode.UNLOCKED)));
+            case REGISTRATION -> threads.call(() -> rollbackGuard.guardBefore(() -> inJtaTransaction(rule)));
             case ELECTION -> threads.call(() -> locked(WritePriority.ELECTION, rule));
             case ELECTION_ONCE -> threads.callOnce(() -> locked(WritePriority.ELECTION, rule));
             case BULK -> retryWhileLocked(() -> bulkThread.call(() -> locked(WritePriority.BULK, rule)), LOCK_ATTEMPTS);
@@ -114,13 +115,13 @@ public class PostgresMetadataStore extends StateMachineStore {
     }
 
     private <T> T locked(WritePriority priority, Function<MetadataTransaction, T> rule) throws Exception {
-        return history.guard(() -> hinting(
+        return rollbackGuard.guard(() -> notifyChange(
                 Transaction.run(dataSource, connection -> ClusterLock.transact(new Sql(connection), priority, rule))));
     }
 
     /** For changes that are mapped with Panache entities. The SQL runs on the entity manager's connection. */
     private <T> T inJtaTransaction(Function<MetadataTransaction, T> rule) {
-        return hinting(QuarkusTransaction.requiringNew()
+        return notifyChange(QuarkusTransaction.requiringNew()
                 .call(() -> Panache.getEntityManager()
                         .unwrap(Session.class)
                         .doReturningWork(connection ->
@@ -181,7 +182,7 @@ public class PostgresMetadataStore extends StateMachineStore {
                 LeaseRenewal renewal = Leases.renew(new Sql(connection), nodeId, brokerEpoch, ttl);
                 if (renewal != LeaseRenewal.CONFIRMED) {
                     // Another cluster's database cannot fence this node. It counts as unreachable.
-                    history.requireSameCluster(connection);
+                    rollbackGuard.requireSameCluster(connection);
                 }
                 return renewal;
             }
@@ -190,7 +191,7 @@ public class PostgresMetadataStore extends StateMachineStore {
 
     @Override
     public CompletionStage<MetadataDelta> changesSince(long version) {
-        return threads.call(() -> history.changesSince(version));
+        return threads.call(() -> rollbackGuard.changesSince(version));
     }
 
     @Override
@@ -219,7 +220,7 @@ public class PostgresMetadataStore extends StateMachineStore {
     }
 
     /** After a commit: a hint too many costs one cheap question. */
-    private <T> T hinting(T result) {
+    private <T> T notifyChange(T result) {
         hints.forEach(Runnable::run);
         return result;
     }

@@ -1,10 +1,9 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.DisplacedReplica;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.rules.DisplacedReplica;
 import io.rowlock.broker.cluster.rules.Lease;
 import io.rowlock.broker.cluster.rules.MetadataReader;
 import io.rowlock.broker.cluster.rules.Nodes;
@@ -13,6 +12,7 @@ import io.rowlock.broker.cluster.rules.RecoveryStatus;
 import io.rowlock.broker.cluster.rules.StoredPartition;
 import io.rowlock.broker.cluster.rules.StoredReport;
 import io.rowlock.broker.cluster.rules.StoredTopic;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,15 +1,12 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.DisplacedReplica;
-import io.rowlock.broker.cluster.HistoryStanding;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.ReplicaReport;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.rules.DisplacedReplica;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectoriesReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.FencingRecorded;
-import io.rowlock.broker.cluster.rules.MetadataChange.HistoryStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeRegistered;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeStopping;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodesLeft;
@@ -21,13 +18,16 @@ import io.rowlock.broker.cluster.rules.MetadataChange.RefusalReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasDisplaced;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.SilenceReported;
+import io.rowlock.broker.cluster.rules.MetadataChange.TimelineStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsDeleted;
 import io.rowlock.broker.cluster.rules.MetadataTransaction;
 import io.rowlock.broker.cluster.rules.MetadataWriter;
 import io.rowlock.broker.cluster.rules.PeerReport;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.rules.StoredTopic;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +69,7 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
             """;
 
     /** {@code state_of} estimates the time of the state that PostgreSQL was restored to. */
-    private static final String END_HISTORY = """
+    private static final String END_TIMELINE = """
             INSERT INTO rowlock.former_history AS f (history_id, last_version, state_of)
             VALUES (?, ?, greatest(
                 (SELECT max(changed_at) FROM rowlock.change),
@@ -213,12 +213,12 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
     }
 
     @Override
-    public void write(HistoryStarted change) {
-        change.ended().forEach(mark -> sql.update(END_HISTORY, mark.history(), mark.version()));
+    public void write(TimelineStarted change) {
+        change.ended().forEach(mark -> sql.update(END_TIMELINE, mark.timeline(), mark.version()));
         sql.update(
                 "UPDATE rowlock.cluster SET history_id = gen_random_uuid(), places_known_until = ?",
-                change.placesKnownUntil());
-        sql.update(FREE_SLOTS, HistoryStanding.MARGIN, HistoryStanding.MARGIN);
+                change.assignmentsKnownUntil());
+        sql.update(FREE_SLOTS, RollbackCheck.MARGIN, RollbackCheck.MARGIN);
         sql.update("DELETE FROM rowlock.replica_report WHERE NOT given_up");
         sql.update("DELETE FROM rowlock.searched_node");
         sql.update(RECOVER_ALL);

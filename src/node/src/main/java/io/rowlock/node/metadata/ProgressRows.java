@@ -1,6 +1,6 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.PartitionProgress;
+import io.rowlock.broker.cluster.store.PartitionProgress;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -37,7 +37,7 @@ final class ProgressRows {
     private ProgressRows() {}
 
     static void report(Connection connection, List<PartitionProgress> reports) throws SQLException {
-        whileTopicsGo(() -> write(connection, reports));
+        retryOnDeletedTopic(() -> write(connection, reports));
     }
 
     /** A statement that refers to partitions. */
@@ -47,7 +47,7 @@ final class ProgressRows {
     }
 
     /** Run again after a partition went under it, the statement does not see that partition any more. */
-    static void whileTopicsGo(Report report) throws SQLException {
+    static void retryOnDeletedTopic(Report report) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 report.write();

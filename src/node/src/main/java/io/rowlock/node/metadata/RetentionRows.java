@@ -1,6 +1,6 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.RetentionReport;
+import io.rowlock.broker.cluster.store.RetentionReport;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -41,7 +41,7 @@ final class RetentionRows {
     private RetentionRows() {}
 
     static void report(Connection connection, List<RetentionReport> reports) throws SQLException {
-        ProgressRows.whileTopicsGo(() -> write(connection, reports));
+        ProgressRows.retryOnDeletedTopic(() -> write(connection, reports));
     }
 
     private static void write(Connection connection, List<RetentionReport> reports) throws SQLException {
@@ -56,7 +56,7 @@ final class RetentionRows {
             columns.set("bigint", RetentionReport::oldestOffset);
             columns.set("integer", RetentionReport::oldestBytes);
             columns.set("bigint", RetentionReport::oldestTimestamp);
-            columns.set("boolean", RetentionReport::byAgeAndSize);
+            columns.set("boolean", RetentionReport::deletePolicy);
             columns.set("bigint", RetentionReport::retentionMs);
             columns.set("bigint", RetentionReport::retentionBytes);
             report.executeUpdate();

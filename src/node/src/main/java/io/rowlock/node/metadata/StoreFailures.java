@@ -1,8 +1,8 @@
 package io.rowlock.node.metadata;
 
 import io.quarkus.narayana.jta.QuarkusTransactionException;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.StatementTimedOutException;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.Set;
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 final class StoreFailures {
 
     /** Classes of SQL states: connection, authentication, resources, operator intervention, system error. */
-    private static final Set<String> AWAY = Set.of("08", "28", "53", "57", "58");
+    private static final Set<String> UNAVAILABLE_CLASSES = Set.of("08", "28", "53", "57", "58");
 
     /** The pool lost its patience while the driver tried to connect, and the driver says no more than that it did not expect this. */
     private static final String INTERRUPTED = "99999";
 
     /** A primary that became a standby refuses to write, or an operator revoked a privilege. */
-    private static final Set<String> AWAY_STATES = Set.of("25006", "42501", INTERRUPTED);
+    private static final Set<String> UNAVAILABLE_STATES = Set.of("25006", "42501", INTERRUPTED);
 
     /** Rolled back for certain: the server's limit on a statement's time, or on its wait for a lock, was reached. */
     private static final Set<String> TIMED_OUT = Set.of("57014", "55P03");
@@ -52,11 +52,11 @@ final class StoreFailures {
         return cause != null
                 && cause.getSQLState() != null
                 && BROKEN.contains(cause.getSQLState())
-                && !isSilence(cause);
+                && !isSocketTimeout(cause);
     }
 
     /** Whether the server did not answer in time on a connection that there was. */
-    static boolean isSilence(Throwable failure) {
+    static boolean isSocketTimeout(Throwable failure) {
         SQLException cause = sqlCause(failure);
         return cause != null && cause.getCause() instanceof SocketTimeoutException;
     }
@@ -72,14 +72,14 @@ final class StoreFailures {
         if (cause != null && cause.getSQLState() != null && TIMED_OUT.contains(cause.getSQLState())) {
             return new StatementTimedOutException("PostgreSQL gave up: " + cause.getMessage(), failure);
         }
-        if (cause != null && (isAway(cause.getSQLState()) || isRolledBack(failure))) {
+        if (cause != null && (isUnavailable(cause.getSQLState()) || isRolledBack(failure))) {
             String what = INTERRUPTED.equals(cause.getSQLState()) ? "no connection in time" : cause.getMessage();
             return new MetadataUnavailableException("PostgreSQL is away: " + what, failure);
         }
         if (cause != null && NO_SCHEMA.contains(cause.getSQLState())) {
             return new MetadataUnavailableException(
                     "PostgreSQL has lost Rowlock's tables (SQLSTATE " + cause.getSQLState() + "): "
-                            + DatabaseContents.CURES,
+                            + DatabaseContents.REMEDIES,
                     failure);
         }
         if (cause == null && failure instanceof QuarkusTransactionException) {
@@ -90,10 +90,10 @@ final class StoreFailures {
     }
 
     /** The pool's own failures, such as no connection in time, have no state. */
-    private static boolean isAway(@Nullable String state) {
+    private static boolean isUnavailable(@Nullable String state) {
         return state == null
-                || AWAY_STATES.contains(state)
-                || (state.length() == 5 && AWAY.contains(state.substring(0, 2)));
+                || UNAVAILABLE_STATES.contains(state)
+                || (state.length() == 5 && UNAVAILABLE_CLASSES.contains(state.substring(0, 2)));
     }
 
     private static @Nullable SQLException sqlCause(@Nullable Throwable failure) {

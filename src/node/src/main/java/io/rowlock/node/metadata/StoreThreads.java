@@ -1,7 +1,7 @@
 package io.rowlock.node.metadata;
 
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.metrics.Durations;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metrics.NodeMetrics;
 import io.rowlock.ports.Clock;
@@ -20,10 +20,10 @@ public final class StoreThreads implements AutoCloseable {
 
     private final ThreadPoolExecutor executor;
     private final int attempts;
-    private final Runnable silent;
+    private final Runnable onSocketTimeout;
     private final String name;
     private final Clock clock = new SystemClock();
-    private final Durations times = new Durations();
+    private final LatencyHistogram times = new LatencyHistogram();
     private final LongAdder failures = new LongAdder();
 
     /**
@@ -34,7 +34,7 @@ public final class StoreThreads implements AutoCloseable {
      */
     public StoreThreads(String name, int threads, int queued, int attempts, Runnable silent) {
         this.attempts = attempts;
-        this.silent = silent;
+        this.onSocketTimeout = silent;
         this.name = name;
         executor = new ThreadPoolExecutor(
                 threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queued), task -> {
@@ -85,8 +85,8 @@ public final class StoreThreads implements AutoCloseable {
             try {
                 return transaction.call();
             } catch (Exception e) {
-                if (StoreFailures.isSilence(e)) {
-                    silent.run();
+                if (StoreFailures.isSocketTimeout(e)) {
+                    onSocketTimeout.run();
                 }
                 boolean again = StoreFailures.isRolledBack(e) || (repeatable && StoreFailures.isBrokenConnection(e));
                 if (attempt == attempts || !again) {
@@ -98,7 +98,7 @@ public final class StoreThreads implements AutoCloseable {
 
     /** Tells how long the transactions took, and how many failed. */
     public void read(MetricSink sink) {
-        sink.times(NodeMetrics.SQL_TIMES, times, name);
+        sink.histogram(NodeMetrics.SQL_TIMES, times, name);
         sink.value(NodeMetrics.SQL_ERRORS, failures.sum(), name);
     }
 

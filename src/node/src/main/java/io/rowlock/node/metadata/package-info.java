@@ -1,5 +1,5 @@
 /**
- * The {@link io.rowlock.broker.cluster.MetadataStore} and {@link io.rowlock.broker.cluster.LeadershipStore} in PostgreSQL: Panache for nodes, plain
+ * The {@link io.rowlock.broker.cluster.store.MetadataStore} and {@link io.rowlock.broker.cluster.store.LeadershipStore} in PostgreSQL: Panache for nodes, plain
  * SQL for the rest.
  *
  * <p>Order of locks: the advisory locks of {@link io.rowlock.node.metadata.ClusterLock} and the row of {@code rowlock.cluster} first; then leases, nodes, partitions. A lease renewal takes its own row

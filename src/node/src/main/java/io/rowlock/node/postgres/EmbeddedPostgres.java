@@ -26,7 +26,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private final PostgresHome home;
     private final int port;
     private final Password password;
-    private final Thread keeper;
+    private final Thread supervisor;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile @Nullable Postmaster postmaster;
     private volatile boolean closing;
@@ -36,8 +36,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
         this.postmaster = orphan;
         this.port = port;
         this.password = password;
-        this.keeper = new Thread(this::keep, "embedded-postgresql");
-        keeper.setDaemon(true);
+        this.supervisor = new Thread(this::supervise, "embedded-postgresql");
+        supervisor.setDaemon(true);
     }
 
     /**
@@ -55,7 +55,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             PostmasterFile file = orphan == null ? null : PostmasterFile.read(home.data());
             int port = file == null ? home.port() : file.port();
             EmbeddedPostgres embedded = new EmbeddedPostgres(home, file == null ? null : orphan, port, password);
-            embedded.keeper.start();
+            embedded.supervisor.start();
             return embedded;
         } catch (IOException e) {
             throw failure(dataDirectory, e);
@@ -139,7 +139,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /** The keeper's life: start, wait for the end, and begin again unless the end was wanted. */
-    private void keep() {
+    private void supervise() {
         try {
             Postmaster current = startedOrAdopted();
             ready.complete(null);
@@ -215,9 +215,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        keeper.interrupt();
+        supervisor.interrupt();
         try {
-            keeper.join(Duration.ofSeconds(10).toMillis());
+            supervisor.join(Duration.ofSeconds(10).toMillis());
             Postmaster current = postmaster;
             if (current != null) {
                 current.stop();

@@ -3,10 +3,10 @@ package io.rowlock.node.prometheus;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.prometheus.client.Collector;
 import io.quarkus.runtime.StartupEvent;
-import io.rowlock.broker.cluster.Membership;
+import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.node.boot.Engine;
 import io.rowlock.node.boot.NodeStatus;
-import io.rowlock.node.group.GroupLag;
+import io.rowlock.node.group.GroupLagMetrics;
 import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metrics.NodeMetrics;
@@ -25,10 +25,14 @@ public class NodeCollector extends Collector {
     private final Engine engine;
     private final PostgresMetadataStore metadata;
     private final PostgresGroupStore groups;
-    private final GroupLag lag;
+    private final GroupLagMetrics lag;
 
     NodeCollector(
-            NodeStatus status, Engine engine, PostgresMetadataStore metadata, PostgresGroupStore groups, GroupLag lag) {
+            NodeStatus status,
+            Engine engine,
+            PostgresMetadataStore metadata,
+            PostgresGroupStore groups,
+            GroupLagMetrics lag) {
         this.status = status;
         this.engine = engine;
         this.metadata = metadata;
@@ -47,7 +51,7 @@ public class NodeCollector extends Collector {
         Scrape scrape = new Scrape();
         metadata.read(scrape);
         groups.read(scrape);
-        if (status.absence() == null) {
+        if (status.notServingReason() == null) {
             Membership member = status.membership();
             scrape.value(
                     NodeMetrics.INFO,

@@ -3,7 +3,7 @@ package io.rowlock.node.prometheus;
 import io.prometheus.client.Collector;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
-import io.rowlock.broker.metrics.Durations;
+import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metrics.NodeMetrics;
@@ -36,18 +36,18 @@ final class Scrape implements MetricSink {
     }
 
     @Override
-    public void times(Metric metric, Durations durations, String... labels) {
+    public void histogram(Metric metric, LatencyHistogram durations, String... labels) {
         List<Sample> mine = of(metric);
         List<String> stepNames = new ArrayList<>(metric.labels());
         stepNames.add("le");
         long count = 0;
-        for (int step = 0; step <= Durations.steps(); step++) {
+        for (int step = 0; step <= LatencyHistogram.buckets(); step++) {
             count += durations.count(step);
             List<String> values = new ArrayList<>(List.of(labels));
             values.add(
-                    step == Durations.steps()
+                    step == LatencyHistogram.buckets()
                             ? "+Inf"
-                            : BigDecimal.valueOf(Durations.endOfStep(step))
+                            : BigDecimal.valueOf(LatencyHistogram.upperBoundSeconds(step))
                                     .stripTrailingZeros()
                                     .toPlainString());
             mine.add(new Sample(metric.name() + "_bucket", stepNames, values, count));
@@ -59,7 +59,7 @@ final class Scrape implements MetricSink {
     List<MetricFamilySamples> families() {
         List<MetricFamilySamples> families = new ArrayList<>();
         samples.forEach((metric, values) ->
-                families.add(new MetricFamilySamples(metric.name(), type(metric.kind()), metric.meaning(), values)));
+                families.add(new MetricFamilySamples(metric.name(), type(metric.kind()), metric.help(), values)));
         return families;
     }
 

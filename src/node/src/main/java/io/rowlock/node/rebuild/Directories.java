@@ -1,7 +1,7 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.rebuild.RebuildException.Subject;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class Directories {
                 .orElse(null);
     }
 
-    List<HistoryMark> marks() {
+    List<TimelinePosition> positions() {
         return all.stream().flatMap(one -> Stream.ofNullable(one.seen())).toList();
     }
 

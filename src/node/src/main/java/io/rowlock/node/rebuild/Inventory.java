@@ -1,7 +1,7 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -21,7 +21,7 @@ public record Inventory(
         int nodeId,
         String directoryId,
         @Nullable String clusterId,
-        @Nullable HistoryMark seen,
+        @Nullable TimelinePosition seen,
         Set<Integer> knownNodes,
         @Nullable MetadataImage snapshot,
         boolean snapshotMaintained,

@@ -1,13 +1,13 @@
 package io.rowlock.node.rebuild;
 
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.CorruptLogException;
-import io.rowlock.log.DirectoryOwner;
-import io.rowlock.log.LogFormats;
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.check.LogFormats;
+import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.node.rebuild.Inventory.Replica;
 import io.rowlock.node.rebuild.RebuildException.Subject;
 import io.rowlock.ports.Disk;
@@ -75,8 +75,8 @@ public final class InventoryReader {
         try {
             String directoryId = directoryId();
             DirectoryOwner owner = DirectoryOwner.read(disk, root);
-            SeenHistory history = SeenHistory.open(disk, root);
-            HistoryMark seen = history.latest();
+            LastSeenMetadataFile history = LastSeenMetadataFile.open(disk, root);
+            TimelinePosition seen = history.latest();
             String clusterId = seen != null ? seen.clusterId() : owner != null ? owner.clusterId() : null;
             MetadataImage snapshot = snapshot(clusterId);
             return new Inventory(

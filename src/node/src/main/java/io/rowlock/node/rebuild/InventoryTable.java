@@ -2,8 +2,8 @@ package io.rowlock.node.rebuild;
 
 import static io.rowlock.node.rebuild.MetadataSnapshot.JSON;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.rebuild.Inventory.Replica;
 import jakarta.json.JsonArray;
@@ -93,11 +93,11 @@ final class InventoryTable {
         if (clusterId != null) {
             json.add("clusterId", clusterId);
         }
-        HistoryMark seen = inventory.seen();
+        TimelinePosition seen = inventory.seen();
         if (seen != null) {
-            json.add("history", seen.history().toString())
+            json.add("history", seen.timeline().toString())
                     .add("version", seen.version())
-                    .add("change", seen.change().toString());
+                    .add("change", seen.changeId().toString());
         }
         return json.build().toString();
     }
@@ -118,8 +118,8 @@ final class InventoryTable {
         }
     }
 
-    private static HistoryMark mark(JsonObject json) {
-        return new HistoryMark(
+    private static TimelinePosition mark(JsonObject json) {
+        return new TimelinePosition(
                 json.getString("clusterId"),
                 UUID.fromString(json.getString("history")),
                 json.getJsonNumber("version").longValueExact(),

@@ -1,9 +1,9 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerOverrides;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;

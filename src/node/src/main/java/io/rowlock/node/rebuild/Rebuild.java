@@ -33,7 +33,7 @@ public final class Rebuild {
         this.local = new Directories(inventories, options);
         this.options = options;
         this.out = out;
-        if (local.marks().isEmpty() && options.nodes().isEmpty()) {
+        if (local.positions().isEmpty() && options.nodes().isEmpty()) {
             throw new RebuildException(
                     Subject.ARGUMENTS,
                     "The file metadata-seen, which lists the cluster's nodes, is missing: name all of them, as in"
@@ -93,7 +93,7 @@ public final class Rebuild {
         String found = database.clusterId();
         if (found != null
                 && found.equals(local.clusterId())
-                && (database.topics() > 0 || ClusterRebuild.hasEnded(connection, local.marks()))) {
+                && (database.topics() > 0 || ClusterRebuild.hasEnded(connection, local.positions()))) {
             return false;
         }
         if (database.topics() > 0) {
@@ -131,7 +131,7 @@ public final class Rebuild {
         if (clusterId == null) {
             clusterId = Objects.requireNonNull(DatabaseContents.read(connection).clusterId());
         }
-        new ClusterRebuild(plan.image(clusterId), directories.marks(), directories.nodes())
+        new ClusterRebuild(plan.image(clusterId), directories.positions(), directories.nodes())
                 .write(connection, directories.lostNodes());
         InventoryTable.drop(connection);
         return plan;

@@ -1,7 +1,7 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

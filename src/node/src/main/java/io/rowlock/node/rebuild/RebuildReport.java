@@ -1,7 +1,7 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.SeenHistory;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Stores the {@link MetadataSnapshot} in the data directory whenever it changes. Writes run in the background, so no metadata
  * change waits for one. A pause after each write merges bursts of changes and limits the writes to about 1 MB/s. Thread-safe.
  */
-public final class SnapshotWriter implements ClusterMetadata.Listener {
+public final class SnapshotWriter implements MetadataCache.Listener {
 
     private static final System.Logger LOG = System.getLogger(SnapshotWriter.class.getName());
 
@@ -28,7 +28,7 @@ public final class SnapshotWriter implements ClusterMetadata.Listener {
 
     private final Disk disk;
     private final Path file;
-    private final SeenHistory seen;
+    private final LastSeenMetadataFile seen;
     private final Scheduler scheduler;
     private final Executor worker;
     private final AtomicReference<@Nullable MetadataImage> unwritten = new AtomicReference<>();
@@ -39,7 +39,7 @@ public final class SnapshotWriter implements ClusterMetadata.Listener {
     private boolean closed;
 
     /** @param worker runs the writes, which block */
-    public SnapshotWriter(Disk disk, Path directory, SeenHistory seen, Scheduler scheduler, Executor worker) {
+    public SnapshotWriter(Disk disk, Path directory, LastSeenMetadataFile seen, Scheduler scheduler, Executor worker) {
         this.disk = disk;
         this.file = directory.resolve(MetadataSnapshot.FILE);
         this.seen = seen;
@@ -92,7 +92,7 @@ public final class SnapshotWriter implements ClusterMetadata.Listener {
             failing = true;
             unwritten.compareAndSet(null, image);
         }
-        seen.noteSnapshotMaintained(!failing);
+        seen.setSnapshotMaintained(!failing);
         return failing
                 ? RETRY_PAUSE
                 : Duration.ofMillis(Math.max(MIN_PAUSE_MILLIS, content.length / BYTES_PER_MILLISECOND));

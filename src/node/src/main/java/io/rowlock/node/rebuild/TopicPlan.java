@@ -1,9 +1,9 @@
 package io.rowlock.node.rebuild;
 
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.log.LogFormats;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.log.check.LogFormats;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -16,7 +16,7 @@ class BallastTest {
     private long afterTrimWith(long freeBytes) throws IOException {
         disk.createDirectories(DIRECTORY);
         disk.setCapacity(disk.usedBytes() + freeBytes);
-        Ballast.trim(disk, DIRECTORY);
+        Ballast.adjust(disk, DIRECTORY);
         return disk.usedBytes();
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.log.DirectoryOwner;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.ports.RealDisk;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterGuardTest {
 
-    private static final HistoryMark MEMBER = new HistoryMark("ours", new UUID(1, 1), 7, new UUID(2, 2));
+    private static final TimelinePosition MEMBER = new TimelinePosition("ours", new UUID(1, 1), 7, new UUID(2, 2));
     private static final DatabaseContents EMPTY = database(null, 0);
 
     @TempDir
@@ -30,7 +30,7 @@ class ClusterGuardTest {
         return new DatabaseContents(clusterId, topics, List.of(), false);
     }
 
-    private ClusterGuard guard(@Nullable HistoryMark seen) throws IOException {
+    private ClusterGuard guard(@Nullable TimelinePosition seen) throws IOException {
         return ClusterGuard.of(new RealDisk(), directory, 1, seen);
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.log.DirectoryOwner;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.node.metadata.RegisteredNode;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.testkit.SimClock;

@@ -28,24 +28,24 @@ class ProcessLogLevelsTest {
     @EnumSource(LogLevels.Level.class)
     void everyLevelIsShownAsItWasSet(LogLevels.Level level) {
         levels.set(CHILD, level);
-        assertThat(levels.inForce()).containsEntry(CHILD, level);
+        assertThat(levels.effectiveLevels()).containsEntry(CHILD, level);
     }
 
     @Test
     void aLoggerWithoutALevelHasItsParents() {
-        LogLevels.Level before = levels.inForce().get(CHILD);
+        LogLevels.Level before = levels.effectiveLevels().get(CHILD);
         levels.set(PARENT, LogLevels.Level.TRACE);
-        assertThat(levels.inForce()).containsEntry(CHILD, LogLevels.Level.TRACE);
+        assertThat(levels.effectiveLevels()).containsEntry(CHILD, LogLevels.Level.TRACE);
         assertThat(child.isLoggable(org.jboss.logmanager.Level.TRACE)).isTrue();
         levels.set(CHILD, LogLevels.Level.ERROR);
         assertThat(child.isLoggable(org.jboss.logmanager.Level.WARN)).isFalse();
         levels.unset(CHILD);
         levels.unset(PARENT);
-        assertThat(levels.inForce().get(CHILD)).isEqualTo(before);
+        assertThat(levels.effectiveLevels().get(CHILD)).isEqualTo(before);
     }
 
     @Test
     void theRootIsThereUnderKafkasName() {
-        assertThat(levels.inForce()).containsKeys(LogLevels.ROOT, CHILD).doesNotContainKey("");
+        assertThat(levels.effectiveLevels()).containsKeys(LogLevels.ROOT, CHILD).doesNotContainKey("");
     }
 }

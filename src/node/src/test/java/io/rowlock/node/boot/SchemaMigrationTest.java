@@ -190,7 +190,7 @@ class SchemaMigrationTest {
             statement.execute("SELECT * FROM public.used");
             assertThatThrownBy(migration::run)
                     .asInstanceOf(type(FlywayException.class))
-                    .matches(SchemaMigration::metLock);
+                    .matches(SchemaMigration::isLockTimeout);
             user.rollback();
         }
         migration.run();
@@ -202,7 +202,7 @@ class SchemaMigrationTest {
     void theStartTriesAgainWhenATableIsInUse() throws Exception {
         TestDatabase.run(unlimited, "CREATE TABLE public.busy (id int)");
         DatabaseStep step = new DatabaseStep(
-                new Patience(new SystemClock(), scheduler, Duration.ofMinutes(8)),
+                new StartupWait(new SystemClock(), scheduler, Duration.ofMinutes(8)),
                 null,
                 postgres.jdbcUrl(),
                 new Pools(limited, limited, limited, limited),
@@ -247,7 +247,7 @@ class SchemaMigrationTest {
                 throw new SQLException("Something unusual has occurred to cause the driver to fail.", "99999");
             }
         });
-        Patience patience = new Patience(new SystemClock(), scheduler, Duration.ofMinutes(8));
+        StartupWait patience = new StartupWait(new SystemClock(), scheduler, Duration.ofMinutes(8));
         new DatabaseStep(patience, null, postgres.jdbcUrl(), new Pools(limited, limited, limited, limited), migration)
                 .start();
         assertThat(versions("cut.flyway_schema_history")).isEqualTo("1 16");
@@ -263,6 +263,6 @@ class SchemaMigrationTest {
     void aWrongStatementIsNoLock() throws Exception {
         assertThatThrownBy(migration("wrong", "SELECT nothing")::run)
                 .asInstanceOf(type(FlywayException.class))
-                .matches(failure -> !SchemaMigration.metLock(failure));
+                .matches(failure -> !SchemaMigration.isLockTimeout(failure));
     }
 }

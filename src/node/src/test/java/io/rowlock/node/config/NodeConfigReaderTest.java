@@ -3,8 +3,8 @@ package io.rowlock.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.partition.Durability;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.partition.storage.Durability;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;

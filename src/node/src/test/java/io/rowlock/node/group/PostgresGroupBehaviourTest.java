@@ -7,22 +7,22 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.group.Bytes;
-import io.rowlock.broker.group.CommittedOffset;
-import io.rowlock.broker.group.GroupPhase;
-import io.rowlock.broker.group.GroupSlots;
-import io.rowlock.broker.group.GroupSnapshot;
-import io.rowlock.broker.group.JoinProtocol;
-import io.rowlock.broker.group.KeptCommits;
-import io.rowlock.broker.group.MemberSnapshot;
-import io.rowlock.broker.group.OffsetCommit;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.OffsetQuery;
-import io.rowlock.broker.group.SlotGrant;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.CommitBatchResult;
+import io.rowlock.broker.group.store.CommittedOffset;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.JoinProtocol;
+import io.rowlock.broker.group.store.MemberSnapshot;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
 import io.rowlock.node.metadata.TestDatabase;
@@ -76,7 +76,7 @@ class PostgresGroupBehaviourTest {
         brokerEpoch = ((Registered) Wait.result(metadata.register(node))).brokerEpoch();
     }
 
-    private static Set<Integer> lost(CompletionStage<KeptCommits> commit) throws Exception {
+    private static Set<Integer> lost(CompletionStage<CommitBatchResult> commit) throws Exception {
         return Wait.result(commit).lostSlots();
     }
 
@@ -96,7 +96,7 @@ class PostgresGroupBehaviourTest {
     }
 
     private List<Long> offsetsOf(String group) throws Exception {
-        return Wait.result(groups.fetchOffsets(List.of(new OffsetQuery(group, null)))).get(0).stream()
+        return Wait.result(groups.fetchOffsets(List.of(new CommittedOffsetQuery(group, null)))).get(0).stream()
                 .map(CommittedOffset::offset)
                 .toList();
     }
@@ -135,7 +135,7 @@ class PostgresGroupBehaviourTest {
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
             statement.execute("SELECT 1 FROM rowlock.committed_offset FOR UPDATE");
-            CompletionStage<KeptCommits> write = groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
+            CompletionStage<CommitBatchResult> write = groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
             awaitWaiting(1);
             CompletionStage<Map<Integer, SlotGrant>> taken = groups.acquireSlots(1, brokerEpoch);
             awaitWaiting(2);
@@ -160,9 +160,9 @@ class PostgresGroupBehaviourTest {
             // Their statements began before the takeover was committed.
             List<CompletionStage<Set<Integer>>> late = List.of(
                     groups.commitOffsets(held, List.of(commit("g", topic, 0, 2), commit("h", topic, 0, 2)))
-                            .thenApply(KeptCommits::lostSlots),
+                            .thenApply(CommitBatchResult::lostSlots),
                     groups.commitOffsets(slotOfG, List.of(commit("g", topic, 0, 3)))
-                            .thenApply(KeptCommits::lostSlots),
+                            .thenApply(CommitBatchResult::lostSlots),
                     groups.deleteGroups(slotOfG, Set.of("g")));
             awaitWaiting(3);
             taker.commit();
@@ -225,13 +225,14 @@ class PostgresGroupBehaviourTest {
                 Statement statement = deleter.createStatement()) {
             deleter.setAutoCommit(false);
             statement.execute("DELETE FROM rowlock.topic WHERE name = 'gone'");
-            CompletionStage<KeptCommits> one = groups.commitOffsets(slotOfOne, List.of(commit("one", gone, 0, 1)));
-            CompletionStage<KeptCommits> many = groups.commitOffsets(
+            CompletionStage<CommitBatchResult> one =
+                    groups.commitOffsets(slotOfOne, List.of(commit("one", gone, 0, 1)));
+            CompletionStage<CommitBatchResult> many = groups.commitOffsets(
                     held, List.of(commit("many", gone, 0, 1), commit("many", stays, 0, 2), commit("new", stays, 0, 3)));
             awaitWaiting(2);
             deleter.commit();
-            assertThat(Wait.result(one)).isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
-            assertThat(Wait.result(many)).isEqualTo(new KeptCommits(Set.of(), Set.of(gone)));
+            assertThat(Wait.result(one)).isEqualTo(new CommitBatchResult(Set.of(), Set.of(gone)));
+            assertThat(Wait.result(many)).isEqualTo(new CommitBatchResult(Set.of(), Set.of(gone)));
         }
         assertThat(offsetsOf("one")).isEmpty();
         assertThat(offsetsOf("many")).containsExactly(2L);
@@ -262,7 +263,7 @@ class PostgresGroupBehaviourTest {
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
             statement.execute("SELECT 1 FROM rowlock.committed_offset FOR UPDATE");
-            CompletionStage<KeptCommits> write = groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
+            CompletionStage<CommitBatchResult> write = groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
             awaitWaiting(1);
             statement.execute("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
                     + " WHERE application_name = 'rowlock-coordinator'");
@@ -332,7 +333,8 @@ class PostgresGroupBehaviourTest {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         // Statements are planned when they are first run, for a table that is still empty.
-        Wait.result(groups.fetchOffsets(List.of(new OffsetQuery("g1", null), new OffsetQuery("g2", Set.of(topic)))));
+        Wait.result(groups.fetchOffsets(
+                List.of(new CommittedOffsetQuery("g1", null), new CommittedOffsetQuery("g2", Set.of(topic)))));
         Wait.result(groups.commitOffsets(
                 held,
                 IntStream.range(0, 10_000)
@@ -345,7 +347,8 @@ class PostgresGroupBehaviourTest {
                 Map.of(GroupSlots.of("g1"), held.getOrDefault(GroupSlots.of("g1"), 0L)),
                 List.of(commit("g1", topic, 0, 3))));
         Wait.result(groups.commitOffsets(held, List.of(commit("not-yet-there", topic, 0, 3))));
-        Wait.result(groups.fetchOffsets(List.of(new OffsetQuery("g1", null), new OffsetQuery("g2", Set.of(topic)))));
+        Wait.result(groups.fetchOffsets(
+                List.of(new CommittedOffsetQuery("g1", null), new CommittedOffsetQuery("g2", Set.of(topic)))));
         Wait.result(groups.deleteOffsets(held, List.of(new OffsetKey("g1", topic, 0))));
         Wait.result(groups.deleteGroups(held, Set.of("g2")));
         assertThat(ask(scans)).isEqualTo(before);
@@ -392,7 +395,7 @@ class PostgresGroupBehaviourTest {
 
     private static GroupSnapshot group(int generation, MemberSnapshot... members) {
         return new GroupSnapshot(
-                "g", GroupPhase.STABLE, "consumer", generation, "range", "a", Set.of(), List.of(members));
+                "g", ClassicGroupState.STABLE, "consumer", generation, "range", "a", Set.of(), List.of(members));
     }
 
     private static MemberSnapshot member(String id) {

@@ -9,21 +9,21 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionProgress;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.group.Bytes;
-import io.rowlock.broker.group.GroupPhase;
-import io.rowlock.broker.group.GroupSlots;
-import io.rowlock.broker.group.GroupSnapshot;
-import io.rowlock.broker.group.GroupStore;
-import io.rowlock.broker.group.JoinProtocol;
-import io.rowlock.broker.group.MemberSnapshot;
-import io.rowlock.broker.group.OffsetCommit;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.SlotGrant;
-import io.rowlock.broker.group.SlotHolder;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.JoinProtocol;
+import io.rowlock.broker.group.store.MemberSnapshot;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.SlotGrant;
+import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
 import io.rowlock.node.metadata.TestDatabase;
@@ -123,7 +123,14 @@ class PostgresGroupViewsTest {
                 List.of(new JoinProtocol("range", Bytes.EMPTY)),
                 Bytes.EMPTY);
         return new GroupSnapshot(
-                "billing", GroupPhase.STABLE, "consumer", 3, "range", "m-1", Set.of("orders"), List.of(leader, idle));
+                "billing",
+                ClassicGroupState.STABLE,
+                "consumer",
+                3,
+                "range",
+                "m-1",
+                Set.of("orders"),
+                List.of(leader, idle));
     }
 
     @Test
@@ -184,7 +191,7 @@ class PostgresGroupViewsTest {
         String before = TestDatabase.ask(dataSource, since);
         write(billing());
         assertThat(TestDatabase.ask(dataSource, since)).isEqualTo(before);
-        write(new GroupSnapshot("billing", GroupPhase.EMPTY, "consumer", 4, null, null, null, List.of()));
+        write(new GroupSnapshot("billing", ClassicGroupState.EMPTY, "consumer", 4, null, null, null, List.of()));
         assertThat(TestDatabase.ask(dataSource, since)).isNotEqualTo(before);
     }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.ConfigChange.Decision;
-import io.rowlock.broker.cluster.ConfigResource;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -43,7 +43,7 @@ class PostgresConfigsViewTest {
 
     private void set(ConfigResource resource, Map<String, String> configs) throws Exception {
         Wait.result(metadata.alterConfigs(
-                List.of(new ConfigChange(resource, (current, overrides) -> new Decision.Become(configs)))));
+                List.of(new ConfigChange(resource, (current, overrides) -> new Decision.Replace(configs)))));
     }
 
     @Test

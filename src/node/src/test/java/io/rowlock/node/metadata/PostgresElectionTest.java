@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.LeaseRenewal;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
@@ -82,7 +82,7 @@ class PostgresElectionTest {
     }
 
     private Set<Integer> depose(int by) throws Exception {
-        return Wait.result(store.deposeLapsed(by, epoch(by)));
+        return Wait.result(store.fenceExpiredNodes(by, epoch(by)));
     }
 
     private List<NewTopic> topics(int count, int partitions, List<Integer> replicas) {
@@ -118,7 +118,8 @@ class PostgresElectionTest {
     void whileAllIsWellElectionsOnlyLook() throws Exception {
         Connection holder = holding("SELECT 1 FROM rowlock.cluster FOR UPDATE");
         assertThat(depose(1)).isEmpty();
-        assertThat(Wait.result(store.testifyRefused(2, epoch(2), 1, epoch(1)))).isFalse();
+        assertThat(Wait.result(store.reportConnectionRefused(2, epoch(2), 1, epoch(1))))
+                .isFalse();
         commit(holder);
     }
 
@@ -126,11 +127,12 @@ class PostgresElectionTest {
     void aRenewalUnderWayWins() throws Exception {
         Wait.result(store.createTopics(topics(1, 1, List.of(1, 2))));
         outlive(2, 3);
-        Wait.result(store.testifyRefused(2, epoch(2), 1, epoch(1)));
+        Wait.result(store.reportConnectionRefused(2, epoch(2), 1, epoch(1)));
         Connection renewal = holding("UPDATE rowlock.node_lease SET renewed_at = clock_timestamp(),"
                 + " lease_until = clock_timestamp() + interval '1 minute' WHERE node_id = 1");
         assertThat(depose(2)).isEmpty();
-        assertThat(Wait.result(store.testifyRefused(3, epoch(3), 1, epoch(1)))).isFalse();
+        assertThat(Wait.result(store.reportConnectionRefused(3, epoch(3), 1, epoch(1))))
+                .isFalse();
         commit(renewal);
         assertThat(depose(2)).isEmpty();
         assertThat(image().nodes()).allMatch(node -> node.state() == NodeState.ACTIVE);
@@ -142,7 +144,7 @@ class PostgresElectionTest {
         // Holds the election up after it has locked the lease.
         Connection holder = holding("SELECT 1 FROM rowlock.node WHERE node_id = 1 FOR UPDATE");
         CompletableFuture<Set<Integer>> election =
-                store.deposeLapsed(2, epoch(2)).toCompletableFuture();
+                store.fenceExpiredNodes(2, epoch(2)).toCompletableFuture();
         awaitWaiting(1);
         CompletableFuture<LeaseRenewal> renewal =
                 store.renewLease(1, epoch(1), TTL).toCompletableFuture();
@@ -184,7 +186,7 @@ class PostgresElectionTest {
         outlive(2, 3, 4, 5, 6, 7, 8, 9, 10);
         List<CompletableFuture<Set<Integer>>> elections = new ArrayList<>();
         for (int id = 2; id <= 10; id++) {
-            elections.add(store.deposeLapsed(id, epoch(id)).toCompletableFuture());
+            elections.add(store.fenceExpiredNodes(id, epoch(id)).toCompletableFuture());
         }
         List<Integer> deposed = new ArrayList<>();
         for (CompletableFuture<Set<Integer>> election : elections) {
@@ -282,10 +284,10 @@ class PostgresElectionTest {
                                 + " preferred_by || '/' || replicas || '/' || in_sync, ' ' ORDER BY node_id) FROM"
                                 + " rowlock.v_leaders"))
                 .isEqualTo("1:0/0/2/2/1 2:1/0/0/1/1 3:0/0/0/0/0");
-        Wait.result(store.testifyRefused(1, epoch(1), 2, epoch(2)));
+        Wait.result(store.reportConnectionRefused(1, epoch(1), 2, epoch(2)));
         join(1);
-        Wait.result(store.testifyRefused(1, epoch(1), 2, epoch(2)));
-        Wait.result(store.testifyRefused(3, epoch(3), 2, epoch(2)));
+        Wait.result(store.reportConnectionRefused(1, epoch(1), 2, epoch(2)));
+        Wait.result(store.reportConnectionRefused(3, epoch(3), 2, epoch(2)));
         assertThat(TestDatabase.ask(dataSource, "SELECT cause || ' ' || deposed_by FROM rowlock.v_depositions"))
                 .isEqualTo("REFUSED 3");
         Wait.result(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL, true)));

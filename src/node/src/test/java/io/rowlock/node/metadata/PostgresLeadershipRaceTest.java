@@ -6,20 +6,20 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncChange.Member;
-import io.rowlock.broker.cluster.LeadershipInvariants;
-import io.rowlock.broker.cluster.LeaseRenewal;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChange.Member;
+import io.rowlock.broker.cluster.store.LeadershipInvariants;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -198,7 +198,7 @@ class PostgresLeadershipRaceTest {
                 case 1 -> create();
                 case 2 -> Wait.result(store.elect(ElectionType.PREFERRED, partitions()));
                 case 3 -> {
-                    Wait.result(store.handOver(id, epoch));
+                    Wait.result(store.beginControlledShutdown(id, epoch));
                     Wait.result(store.releaseLease(id, epoch));
                     register();
                 }
@@ -207,14 +207,14 @@ class PostgresLeadershipRaceTest {
                 case 8 -> fallSilent();
                 default ->
                     elections.addAndGet(
-                            Wait.result(store.deposeLapsed(id, epoch)).size());
+                            Wait.result(store.fenceExpiredNodes(id, epoch)).size());
             }
         }
 
         private void accuse() throws Exception {
             NodeInfo other = image.node(1 + random.nextInt(NODES));
             if (other != null) {
-                Wait.result(store.testifyRefused(id, epoch, other.id(), other.brokerEpoch()));
+                Wait.result(store.reportConnectionRefused(id, epoch, other.id(), other.brokerEpoch()));
             }
         }
 
@@ -236,11 +236,11 @@ class PostgresLeadershipRaceTest {
 
         /** What it leads, as far as it knows: any replicas in sync, under the epochs that it knows. */
         private void alter() throws Exception {
-            List<InSyncChange> changes = new ArrayList<>();
+            List<IsrChange> changes = new ArrayList<>();
             for (TopicInfo topic : image.topics()) {
                 for (PartitionInfo p : topic.partitions()) {
                     if (p.leader() == id) {
-                        changes.add(new InSyncChange(
+                        changes.add(new IsrChange(
                                 new PartitionId(topic.id(), p.index()),
                                 p.leaderEpoch(),
                                 p.partitionEpoch(),
@@ -248,7 +248,7 @@ class PostgresLeadershipRaceTest {
                     }
                 }
             }
-            Wait.result(store.alterInSync(id, epoch, changes));
+            Wait.result(store.alterIsr(id, epoch, changes));
         }
 
         private List<Member> members(PartitionInfo p) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.DirectoryContract;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.Silence;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.rules.LeaderIsolation;
+import io.rowlock.broker.cluster.store.DirectoryContract;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,7 +41,7 @@ class PostgresLeadershipTest extends DirectoryContract {
     private Set<PartitionId> forsaken(Map<Integer, Set<Integer>> witnesses) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             return new PostgresReader(new Sql(connection), null)
-                    .partitionsLedBy(1, witnesses.keySet(), Silence.TOGETHER_MIN)
+                    .partitionsLedBy(1, witnesses.keySet(), LeaderIsolation.CONNECTED_REPLICAS_MIN)
                     .keySet();
         }
     }
@@ -59,17 +59,17 @@ class PostgresLeadershipTest extends DirectoryContract {
     }
 
     @Override
-    protected MetadataStore store() {
+    public MetadataStore store() {
         return store;
     }
 
     @Override
-    protected LeadershipStore leadership() {
+    public LeadershipStore leadership() {
         return store;
     }
 
     @Override
-    protected void elapse(Duration time) {
+    public void elapse(Duration time) {
         TestDatabase.ageLeases(dataSource, time);
     }
 }

@@ -4,9 +4,9 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.AddedPartitionsContract;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.PartitionProgress;
+import io.rowlock.broker.cluster.store.AddedPartitionsContract;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.PartitionProgress;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -44,17 +44,17 @@ class PostgresMetadataStoreTest extends AddedPartitionsContract {
     }
 
     @Override
-    protected MetadataStore store() {
+    public MetadataStore store() {
         return store;
     }
 
     @Override
-    protected MetadataStore secondStore() {
+    public MetadataStore secondStore() {
         return second;
     }
 
     @Override
-    protected @Nullable PartitionProgress progress(UUID topicId, int partition) {
+    public @Nullable PartitionProgress progress(UUID topicId, int partition) {
         String row = "SELECT leader_epoch, log_start_offset, high_watermark FROM rowlock.partition_progress"
                 + " WHERE topic_id = ? AND partition_index = ?";
         try (Connection connection = dataSource.getConnection();
@@ -72,7 +72,7 @@ class PostgresMetadataStoreTest extends AddedPartitionsContract {
     }
 
     @Override
-    protected void elapse(Duration time) {
+    public void elapse(Duration time) {
         TestDatabase.ageLeases(dataSource, time);
     }
 }

@@ -6,12 +6,12 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.HistoryWitness;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.RecoveryContract;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RecoveryContract;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -47,14 +47,14 @@ class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
     @Test
     void aRegistrationIsAnsweredBeforeItIsNoted() {
         List<Long> noted = new ArrayList<>();
-        PostgresMetadataStore store = access(new HistoryWitness() {
+        PostgresMetadataStore store = access(new LastSeenMetadata() {
             @Override
-            public @Nullable HistoryMark latest() {
+            public @Nullable TimelinePosition latest() {
                 return null;
             }
 
             @Override
-            public void saw(HistoryMark mark) {
+            public void advanceTo(TimelinePosition mark) {
                 noted.add(mark.version());
             }
 
@@ -77,19 +77,19 @@ class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
     }
 
     @Override
-    protected PostgresMetadataStore access(HistoryWitness witness) {
+    public PostgresMetadataStore access(LastSeenMetadata witness) {
         PostgresMetadataStore store = new PostgresMetadataStore(dataSource, leaseSource);
-        store.heed(witness);
+        store.detectRollbacks(witness);
         return store;
     }
 
     @Override
-    protected Runnable backUp() {
+    public Runnable backUp() {
         return TestDatabase.backUp(dataSource);
     }
 
     @Override
-    protected void goOnWithout(int nodeId) {
+    public void goOnWithout(int nodeId) {
         try {
             TestDatabase.run(dataSource, "SELECT rowlock.go_on_without(" + nodeId + ")");
         } catch (SQLException e) {

@@ -6,27 +6,27 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.AddPartitionsResult;
-import io.rowlock.broker.cluster.AlterConfigsResult;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.ConfigResource;
-import io.rowlock.broker.cluster.CreateTopicResult;
-import io.rowlock.broker.cluster.CreateTopicResult.Created;
-import io.rowlock.broker.cluster.DeleteTopicResult;
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionProgress;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentResult;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.RetentionReport;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
+import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import io.rowlock.broker.cluster.store.CreateTopicResult.Created;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentResult;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.cluster.store.RetentionReport;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -160,7 +160,7 @@ class PostgresSchedulingTest {
     @ValueSource(strings = {"fencing", "ISR change", "controlled shutdown", "registration", "offline replica"})
     void anElectionWaitsForOneBatchOfAllNodes(String election) throws SQLException {
         PartitionId partition = createPartitions(1).get(0);
-        Wait.result(store.testifyRefused(2, epoch(2), 1, epoch(1)));
+        Wait.result(store.reportConnectionRefused(2, epoch(2), 1, epoch(1)));
         // The testimony must outlast a stall of the machine.
         TestDatabase.run(dataSource, "UPDATE rowlock.refusal SET said_at = said_at + interval '10 minutes'");
         long before = version();
@@ -181,16 +181,16 @@ class PostgresSchedulingTest {
 
     private CompletionStage<?> start(String election, PartitionId partition) {
         return switch (election) {
-            case "fencing" -> store.testifyRefused(3, epoch(3), 1, epoch(1));
-            case "ISR change" -> store.alterInSync(1, epoch(1), List.of(shrinkToLeader(partition)));
-            case "controlled shutdown" -> store.handOver(1, epoch(1));
+            case "fencing" -> store.reportConnectionRefused(3, epoch(3), 1, epoch(1));
+            case "ISR change" -> store.alterIsr(1, epoch(1), List.of(shrinkToLeader(partition)));
+            case "controlled shutdown" -> store.beginControlledShutdown(1, epoch(1));
             case "registration" -> register(store, 1);
             default -> store.reportReplicas(1, epoch(1), Map.of(partition, ReplicaCondition.FAILED));
         };
     }
 
-    private InSyncChange shrinkToLeader(PartitionId partition) {
-        return new InSyncChange(partition, 0, 0, List.of(new InSyncChange.Member(1, epoch(1))));
+    private IsrChange shrinkToLeader(PartitionId partition) {
+        return new IsrChange(partition, 0, 0, List.of(new IsrChange.Member(1, epoch(1))));
     }
 
     @ParameterizedTest
@@ -252,7 +252,7 @@ class PostgresSchedulingTest {
                 .hasSize(1_200)
                 .hasOnlyElementsOfType(AddPartitionsResult.Added.class);
 
-        ConfigChange.Edit edit = (current, overrides) -> new ConfigChange.Decision.Become(Map.of("retention.ms", "5"));
+        ConfigChange.Edit edit = (current, overrides) -> new ConfigChange.Decision.Replace(Map.of("retention.ms", "5"));
         List<ConfigChange> changes = topics.stream()
                 .map(topic -> new ConfigChange(new ConfigResource.Topic(topic.name()), edit))
                 .toList();
@@ -301,11 +301,11 @@ class PostgresSchedulingTest {
                         2, () -> store.reportReplicas(3, epoch(3), each(partitions, ReplicaCondition.FAILED))))
                 .isTrue();
 
-        List<InSyncChange> shrinks =
+        List<IsrChange> shrinks =
                 createPartitions(1_001).stream().map(this::shrinkToLeader).toList();
-        assertThat(inTransactions(2, () -> store.alterInSync(1, epoch(1), shrinks)))
+        assertThat(inTransactions(2, () -> store.alterIsr(1, epoch(1), shrinks)))
                 .hasSize(1_001)
-                .hasOnlyElementsOfType(InSyncResult.Altered.class);
+                .hasOnlyElementsOfType(IsrChangeResult.Altered.class);
     }
 
     private static <V> Map<PartitionId, V> each(List<PartitionId> partitions, V value) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.StoreModelCheck;
+import io.rowlock.broker.cluster.store.StoreModelCheck;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
 import jakarta.inject.Inject;

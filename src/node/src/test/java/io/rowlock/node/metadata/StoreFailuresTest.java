@@ -2,7 +2,7 @@ package io.rowlock.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

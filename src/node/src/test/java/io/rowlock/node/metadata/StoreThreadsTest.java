@@ -2,7 +2,7 @@ package io.rowlock.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.node.postgres.EmbeddedPostgres;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;

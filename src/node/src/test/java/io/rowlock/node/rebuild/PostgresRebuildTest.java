@@ -15,16 +15,16 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.HistoryStanding;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
@@ -122,7 +122,7 @@ class PostgresRebuildTest {
         long brokerEpoch = register(nodeId).brokerEpoch();
         PartitionId id = new PartitionId(ORDERS, 0);
         get(store.reportDirectories(nodeId, brokerEpoch, Set.of(id)));
-        get(store.report(
+        get(store.reportLogEnds(
                 nodeId, brokerEpoch, List.of(new ReplicaReport(id, partition().leaderEpoch(), lastEpoch, endOffset))));
     }
 
@@ -174,8 +174,8 @@ class PostgresRebuildTest {
     @Test
     void producerIdsAndEpochsGrowWithEachRebuild() throws Exception {
         // After 2 restores, each of which skipped versions and producer ids.
-        long version = 2L * HistoryStanding.MARGIN + 50;
-        long usedId = 2 * HistoryStanding.PRODUCER_IDS_MARGIN + 50_000;
+        long version = 2L * RollbackCheck.MARGIN + 50;
+        long usedId = 2 * RollbackCheck.PRODUCER_IDS_MARGIN + 50_000;
         int usedEpoch = 0;
         for (int round = 0; round < 2; round++) {
             restore.run();
@@ -191,7 +191,7 @@ class PostgresRebuildTest {
 
     @Test
     void theHistoryOfANodeThatMissedARestoreIsEndedToo() throws Exception {
-        Inventory behind = node(3, new HistoryMark(CLUSTER, OTHER, 3, OTHER), null, false, orders(0));
+        Inventory behind = node(3, new TimelinePosition(CLUSTER, OTHER, 3, OTHER), null, false, orders(0));
         rebuild(DEFAULTS, ONE, TWO, behind);
         assertThat(TestDatabase.ask(
                         dataSource,

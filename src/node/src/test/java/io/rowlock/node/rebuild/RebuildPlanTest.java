@@ -13,11 +13,11 @@ import static io.rowlock.node.rebuild.Samples.without;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.log.LogFormats;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.log.check.LogFormats;
 import io.rowlock.node.rebuild.Inventory.Replica;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -146,7 +146,7 @@ class RebuildPlanTest {
 
     @Test
     void directoriesMustFitTogether() {
-        Inventory foreign = node(2, new HistoryMark("another", OTHER, 3, OTHER), null, false);
+        Inventory foreign = node(2, new TimelinePosition("another", OTHER, 3, OTHER), null, false);
         assertThatExceptionOfType(RebuildException.class)
                 .isThrownBy(() -> plan(DEFAULTS, node(1, 9, null), foreign))
                 .withMessageContainingAll(CLUSTER, "another");

@@ -1,8 +1,8 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.node.rebuild.Inventory.Replica;
 import java.util.List;
@@ -51,7 +51,7 @@ final class Samples {
     }
 
     static Inventory node(
-            int id, HistoryMark seen, @Nullable MetadataImage snapshot, boolean maintained, Replica... replicas) {
+            int id, TimelinePosition seen, @Nullable MetadataImage snapshot, boolean maintained, Replica... replicas) {
         return new Inventory(
                 id,
                 "directory-" + id,
@@ -64,8 +64,8 @@ final class Samples {
                 List.of());
     }
 
-    static HistoryMark mark(long version) {
-        return new HistoryMark(CLUSTER, HISTORY, version, new UUID(0, version));
+    static TimelinePosition mark(long version) {
+        return new TimelinePosition(CLUSTER, HISTORY, version, new UUID(0, version));
     }
 
     static RebuildOptions without(Integer... nodes) {

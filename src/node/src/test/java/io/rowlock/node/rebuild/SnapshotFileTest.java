@@ -10,14 +10,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.SeenHistory;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.config.BrokerOverrides;
-import io.rowlock.log.DirectoryOwner;
-import io.rowlock.log.LogFormats;
+import io.rowlock.log.check.LogFormats;
+import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.node.rebuild.Inventory.Replica;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
@@ -52,8 +52,8 @@ class SnapshotFileTest {
     @BeforeEach
     void startANode() throws IOException {
         write("meta.properties", "version=1\ndirectory.id=" + LogFormats.text(OTHER) + "\n");
-        SeenHistory seen = SeenHistory.open(disk, ROOT);
-        seen.saw(mark(1));
+        LastSeenMetadataFile seen = LastSeenMetadataFile.open(disk, ROOT);
+        seen.advanceTo(mark(1));
         writer = new SnapshotWriter(disk, ROOT, seen, scheduler, Runnable::run);
         writer.onChange(MetadataImage.EMPTY, image, image.asDelta());
         scheduler.advance(LONGER_THAN_ANY_PAUSE);
@@ -158,7 +158,7 @@ class SnapshotFileTest {
 
     @Test
     void aProcessThatWritesNoSnapshotClearsTheMark() throws IOException {
-        SeenHistory.open(disk, ROOT).saw(mark(2));
+        LastSeenMetadataFile.open(disk, ROOT).advanceTo(mark(2));
         assertThat(read().snapshot()).isNotNull();
         assertThat(read().snapshotMaintained()).isFalse();
     }

@@ -26,7 +26,7 @@ public final class BatchRewriter {
     }
 
     /** Keeps the record that {@code reader}, which reads the source, stands at. */
-    public void keep(RecordReader reader) {
+    public void retain(RecordReader reader) {
         ByteBuf record = reader.bytes();
         Varint.writeInt(records, record.readableBytes());
         records.writeBytes(record);

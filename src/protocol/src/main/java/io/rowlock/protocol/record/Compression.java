@@ -17,7 +17,7 @@ public record Compression(CompressionType type, int level) {
     private static final int ZSTD_LEVEL = 3;
 
     /** With the effort that Kafka's clients take unless they are told otherwise. */
-    public static Compression byDefault(CompressionType type) {
+    public static Compression withDefaultLevel(CompressionType type) {
         return new Compression(
                 type,
                 switch (type) {

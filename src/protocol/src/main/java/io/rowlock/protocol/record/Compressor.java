@@ -33,7 +33,7 @@ final class Compressor {
 
     /** Appends {@code plain}, compressed, to {@code out}; leaves the indexes of {@code plain} alone. */
     static void write(CompressionType type, ByteBuf plain, ByteBuf out) {
-        try (OutputStream compressed = open(Compression.byDefault(type), new ByteBufOutputStream(out))) {
+        try (OutputStream compressed = open(Compression.withDefaultLevel(type), new ByteBufOutputStream(out))) {
             for (ByteBuffer part : plain.nioBuffers()) {
                 compressed.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
             }

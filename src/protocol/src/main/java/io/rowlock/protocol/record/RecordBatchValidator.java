@@ -21,27 +21,27 @@ public record RecordBatchValidator(int maxBatchBytes) {
 
     /**
      * Looks at the header and the checksum only: lengths, counts, offsets and producer fields. Costs one pass over the bytes,
-     * for the checksum. What the records have to be is for {@link RecordsValidator} to say.
+     * for the checksum. What the records have to be is for {@link RecordContentValidator} to say.
      */
     public BatchValidation validate(ByteBuf records) {
-        Invalid invalid = frameRefusal(records);
+        Invalid invalid = validateFrame(records);
         if (invalid == null) {
-            invalid = headerRefusal(new RecordBatch(records));
+            invalid = validateHeader(new RecordBatch(records));
         }
         return invalid == null ? Valid.VALID : invalid;
     }
 
     /** What is wrong with a batch whose frame is in order, or null. */
-    public @Nullable Invalid headerRefusal(RecordBatch batch) {
+    public @Nullable Invalid validateHeader(RecordBatch batch) {
         Invalid invalid = checkCounts(batch);
-        return invalid == null ? checkKind(batch) : invalid;
+        return invalid == null ? checkAttributes(batch) : invalid;
     }
 
     /**
      * Why this is not one whole batch with the right checksum and no larger than allowed, or null. In Kafka's order: what ends
      * too early holds no batch, and only what cannot be one is called corrupt.
      */
-    public @Nullable Invalid frameRefusal(ByteBuf records) {
+    public @Nullable Invalid validateFrame(ByteBuf records) {
         int readable = records.readableBytes();
         if (readable < RecordBatch.LENGTH_OVERHEAD) {
             return NO_BATCH;
@@ -68,10 +68,10 @@ public record RecordBatchValidator(int maxBatchBytes) {
         if (size < RecordBatch.HEADER_BYTES) {
             return new Invalid(ErrorCode.CORRUPT_MESSAGE, "a batch of " + size + " bytes is shorter than its header");
         }
-        return checkWhole(new RecordBatch(records), size, readable);
+        return checkSizeAndCrc(new RecordBatch(records), size, readable);
     }
 
-    private @Nullable Invalid checkWhole(RecordBatch batch, long size, int readable) {
+    private @Nullable Invalid checkSizeAndCrc(RecordBatch batch, long size, int readable) {
         if (size > maxBatchBytes) {
             return new Invalid(
                     ErrorCode.MESSAGE_TOO_LARGE, "a batch of " + size + " bytes exceeds the limit of " + maxBatchBytes);
@@ -105,7 +105,7 @@ public record RecordBatchValidator(int maxBatchBytes) {
         return null;
     }
 
-    private static @Nullable Invalid checkKind(RecordBatch batch) {
+    private static @Nullable Invalid checkAttributes(RecordBatch batch) {
         if (batch.compressionType() == null) {
             return new Invalid(ErrorCode.INVALID_RECORD, "unknown compression in attributes " + batch.attributes());
         }

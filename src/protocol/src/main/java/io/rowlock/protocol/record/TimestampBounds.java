@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record TimestampBounds(TimestampType type, long maxMillisBefore, long maxMillisAfter) {
 
     /** Kafka's default of {@code message.timestamp.after.max.ms}, which every topic has that says nothing: an hour. */
-    private static final long USUAL_AFTER = 3_600_000;
+    private static final long DEFAULT_AFTER_MILLIS = 3_600_000;
 
     /** How far a trusted max timestamp may be from the broker's clock. */
     private static final long TRUSTED_DISTANCE_MILLIS = 60_000;
@@ -26,7 +26,7 @@ public record TimestampBounds(TimestampType type, long maxMillisBefore, long max
             return true;
         }
         boolean defaultBounds = maxMillisBefore == Long.MAX_VALUE
-                && (maxMillisAfter == USUAL_AFTER || maxMillisAfter == Long.MAX_VALUE);
+                && (maxMillisAfter == DEFAULT_AFTER_MILLIS || maxMillisAfter == Long.MAX_VALUE);
         long base = batch.baseTimestamp();
         long max = batch.maxTimestamp();
         return defaultBounds

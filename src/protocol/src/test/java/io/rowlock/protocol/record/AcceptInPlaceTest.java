@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The fast path of {@link RecordsValidator}. */
+/** The fast path of {@link RecordContentValidator}. */
 class AcceptInPlaceTest {
 
     private static final long NOW = 1_780_000_000_000L;
@@ -23,8 +23,8 @@ class AcceptInPlaceTest {
     private static final int MAX_BYTES = 1 << 20;
     private static final TimestampBounds DEFAULTS =
             new TimestampBounds(TimestampType.CREATE_TIME, Long.MAX_VALUE, HOUR);
-    private static final RecordsValidator USUAL = new RecordsValidator(MAX_BYTES, DEFAULTS, false, null);
-    private static final RecordsValidator COMPACTED = new RecordsValidator(MAX_BYTES, DEFAULTS, true, null);
+    private static final RecordContentValidator USUAL = new RecordContentValidator(MAX_BYTES, DEFAULTS, false, null);
+    private static final RecordContentValidator COMPACTED = new RecordContentValidator(MAX_BYTES, DEFAULTS, true, null);
 
     @ParameterizedTest
     @ValueSource(longs = {-1, 0, OLD, NOW - 1, NOW, NOW + 1, NOW + 9 * HOUR, Long.MIN_VALUE, Long.MAX_VALUE})
@@ -75,11 +75,11 @@ class AcceptInPlaceTest {
         for (TimestampBounds bounds : List.of(
                 new TimestampBounds(TimestampType.CREATE_TIME, 1000, HOUR),
                 new TimestampBounds(TimestampType.CREATE_TIME, Long.MAX_VALUE, 1000))) {
-            assertThat(new RecordsValidator(MAX_BYTES, bounds, false, null).acceptInPlace(batch, NOW, false))
+            assertThat(new RecordContentValidator(MAX_BYTES, bounds, false, null).acceptInPlace(batch, NOW, false))
                     .isEqualTo(uncompressed);
         }
-        RecordsValidator lz4 =
-                new RecordsValidator(MAX_BYTES, DEFAULTS, false, Compression.byDefault(CompressionType.LZ4));
+        RecordContentValidator lz4 = new RecordContentValidator(
+                MAX_BYTES, DEFAULTS, false, Compression.withDefaultLevel(CompressionType.LZ4));
         assertThat(lz4.acceptInPlace(batch, NOW, false)).isEqualTo(codec == CompressionType.LZ4);
     }
 
@@ -88,7 +88,7 @@ class AcceptInPlaceTest {
     void logAppendTimeIsTheTopicsChoiceAndNeedsNoTimestamps(CompressionType codec) {
         TimestampBounds appendTime = new TimestampBounds(TimestampType.LOG_APPEND_TIME, 1000, 1000);
         RecordBatch batch = batch(codec, -1, OLD, NOW + 9 * HOUR);
-        assertThat(new RecordsValidator(MAX_BYTES, appendTime, false, null).acceptInPlace(batch, NOW, false))
+        assertThat(new RecordContentValidator(MAX_BYTES, appendTime, false, null).acceptInPlace(batch, NOW, false))
                 .isTrue();
         batch.setTimestamp(TimestampType.LOG_APPEND_TIME, NOW);
         assertThat(USUAL.acceptInPlace(batch, NOW, false)).isFalse();
@@ -102,9 +102,9 @@ class AcceptInPlaceTest {
         for (int sample = 0; sample < samples; sample++) {
             ByteBuf bytes = damaged(random);
             ByteBuf copy = bytes.copy();
-            RecordsValidator validator = random.nextBoolean() ? USUAL : COMPACTED;
+            RecordContentValidator validator = random.nextBoolean() ? USUAL : COMPACTED;
             boolean inPlace = validator.acceptInPlace(new RecordBatch(bytes), NOW, false);
-            BatchValidation full = validator.open(copy, NOW, MAX_BYTES);
+            BatchValidation full = validator.validate(copy, NOW, MAX_BYTES);
             assertThat(inPlace).as("sample %d: %s", sample, full).isEqualTo(full == Valid.VALID);
             if (inPlace) {
                 assertThat(bytes).as("sample %d", sample).isEqualTo(copy);

@@ -42,7 +42,7 @@ class BatchRewriterTest {
         try (RecordReader reader = RecordReader.open(source, 10_000)) {
             while (reader.next()) {
                 if (reader.offsetDelta() % 2 == 1) {
-                    rewriter.keep(reader);
+                    rewriter.retain(reader);
                 }
             }
         }

@@ -24,7 +24,7 @@ final class CodecUse {
         // Done here as in a program of its own; under another class loader lz4-java would not dare to.
         Native.load();
         for (CompressionType type : CompressionType.values()) {
-            use(Compression.byDefault(type));
+            use(Compression.withDefaultLevel(type));
         }
         use(new Compression(CompressionType.LZ4, LZ4_HIGH));
         use(new Compression(CompressionType.ZSTD, ZSTD_WIDE));

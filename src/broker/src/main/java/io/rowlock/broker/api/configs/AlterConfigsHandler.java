@@ -2,7 +2,7 @@ package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.configs.ConfigWish.Outcome;
+import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import io.rowlock.protocol.message.AlterConfigsRequest.AlterConfigsResource;
 import io.rowlock.protocol.message.AlterConfigsResponse;
@@ -22,14 +22,15 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
 
     @Override
     public void handle(RequestContext context, AlterConfigsRequest request, Consumer<AlterConfigsResponse> reply) {
-        List<ConfigWish> wishes =
-                request.resources().stream().map(AlterConfigsHandler::wish).toList();
+        List<ConfigAlteration> wishes = request.resources().stream()
+                .map(AlterConfigsHandler::toAlteration)
+                .toList();
         alterer.alter(wishes, request.validateOnly(), context.scheduler())
-                .thenAccept(outcomes -> reply.accept(answer(wishes, outcomes)));
+                .thenAccept(outcomes -> reply.accept(response(wishes, outcomes)));
     }
 
-    private static ConfigWish wish(AlterConfigsResource resource) {
-        return new ConfigWish(
+    private static ConfigAlteration toAlteration(AlterConfigsResource resource) {
+        return new ConfigAlteration(
                 resource.resourceType(),
                 resource.resourceName(),
                 true,
@@ -38,7 +39,7 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
                         .toList());
     }
 
-    private static AlterConfigsResponse answer(List<ConfigWish> wishes, List<Outcome> outcomes) {
+    private static AlterConfigsResponse response(List<ConfigAlteration> wishes, List<Outcome> outcomes) {
         List<AlterConfigsResourceResponse> responses = new ArrayList<>(wishes.size());
         for (int i = 0; i < wishes.size(); i++) {
             responses.add(new AlterConfigsResourceResponse()

@@ -1,16 +1,16 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.api.configs.ConfigWish.Outcome;
+import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
 import io.rowlock.broker.api.topics.Deadline;
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.AlterConfigsResult;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.ConfigChange.Decision;
-import io.rowlock.broker.cluster.ConfigResource;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
@@ -33,18 +33,18 @@ public final class ConfigAlterer {
     static final int CHANGES_PER_REQUEST_MAX = 10_000;
 
     /** These requests name no time; clients give up after 30 seconds of their own. */
-    static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final System.Logger LOG = System.getLogger(ConfigAlterer.class.getName());
 
     /** One resource whose settings are kept, and where its outcome belongs. */
-    private record Kept(int index, ConfigChange change) {}
+    private record StoredChange(int index, ConfigChange change) {}
 
     private final MetadataStore store;
     private final Supplier<MetadataImage> image;
     private final LongFunction<CompletionStage<Void>> awaitServed;
     private final ConfigEdits edits;
-    private final LogLevelChange logLevels;
+    private final LogLevelAlterer logLevels;
     private final int self;
 
     /**
@@ -63,21 +63,21 @@ public final class ConfigAlterer {
         this.image = image;
         this.awaitServed = awaitServed;
         this.edits = new ConfigEdits(atStart, self);
-        this.logLevels = new LogLevelChange(self, logLevels);
+        this.logLevels = new LogLevelAlterer(self, logLevels);
         this.self = self;
     }
 
     /** Completes with one outcome for each wish, in order, when this node has applied what was changed. */
-    CompletionStage<List<Outcome>> alter(List<ConfigWish> wishes, boolean validateOnly, Scheduler scheduler) {
+    CompletionStage<List<Outcome>> alter(List<ConfigAlteration> wishes, boolean validateOnly, Scheduler scheduler) {
         if (wishes.stream().mapToLong(wish -> wish.ops().size()).sum() > CHANGES_PER_REQUEST_MAX
                 || wishes.size() > CHANGES_PER_REQUEST_MAX) {
             Outcome tooMany =
                     new Outcome(ErrorCode.POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
             return CompletableFuture.completedFuture(Collections.nCopies(wishes.size(), tooMany));
         }
-        List<@Nullable Outcome> checked = WishCheck.all(wishes);
+        List<@Nullable Outcome> checked = AlterConfigValidator.validate(wishes);
         List<Outcome> outcomes = new ArrayList<>(wishes.size());
-        List<Kept> kept = new ArrayList<>();
+        List<StoredChange> kept = new ArrayList<>();
         for (int i = 0; i < wishes.size(); i++) {
             Outcome refusal = checked.get(i);
             outcomes.add(refusal != null ? refusal : begin(i, wishes.get(i), validateOnly, kept));
@@ -89,7 +89,7 @@ public final class ConfigAlterer {
             kept.forEach(one -> outcomes.set(one.index(), validated(one.change())));
             return CompletableFuture.completedFuture(outcomes);
         }
-        return Deadline.limit(change(kept), scheduler, ANSWER_MAX, () -> same(kept, late()))
+        return Deadline.limit(change(kept), scheduler, TIMEOUT, () -> same(kept, timedOut()))
                 .thenApply(results -> {
                     for (int i = 0; i < kept.size(); i++) {
                         outcomes.set(kept.get(i).index(), results.get(i));
@@ -99,7 +99,7 @@ public final class ConfigAlterer {
     }
 
     /** What is not kept is done at once; of the rest, which goes to {@code kept}, the outcome is replaced later. */
-    private Outcome begin(int index, ConfigWish wish, boolean validateOnly, List<Kept> kept) {
+    private Outcome begin(int index, ConfigAlteration wish, boolean validateOnly, List<StoredChange> kept) {
         switch (wish.type()) {
             case ResourceTypes.TOPIC -> {
                 String problem = TopicNames.problem(wish.name());
@@ -108,7 +108,8 @@ public final class ConfigAlterer {
                 } else if (problem != null) {
                     return new Outcome(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
                 }
-                kept.add(new Kept(index, new ConfigChange(new ConfigResource.Topic(wish.name()), edits.ofTopic(wish))));
+                kept.add(new StoredChange(
+                        index, new ConfigChange(new ConfigResource.Topic(wish.name()), edits.ofTopic(wish))));
             }
             case ResourceTypes.BROKER -> {
                 Outcome refusal = checkNode(wish.name());
@@ -117,10 +118,10 @@ public final class ConfigAlterer {
                 }
                 ConfigResource resource =
                         wish.name().isEmpty() ? new ConfigResource.AllNodes() : new ConfigResource.Node(self);
-                kept.add(new Kept(index, new ConfigChange(resource, edits.ofBroker(resource, wish))));
+                kept.add(new StoredChange(index, new ConfigChange(resource, edits.ofBroker(resource, wish))));
             }
             case ResourceTypes.BROKER_LOGGER -> {
-                return logLevels.make(wish, validateOnly);
+                return logLevels.alter(wish, validateOnly);
             }
             default -> throw new IllegalArgumentException("unchecked resource type " + wish.type());
         }
@@ -151,7 +152,7 @@ public final class ConfigAlterer {
             }
             current = topic.configs();
         }
-        return change.edit().decide(current, now.brokerOverrides()) instanceof Decision.Refuse refusal
+        return change.edit().decide(current, now.brokerOverrides()) instanceof Decision.Reject refusal
                 ? new Outcome(refusal.error(), refusal.message())
                 : Outcome.DONE;
     }
@@ -159,20 +160,20 @@ public final class ConfigAlterer {
     /** As Kafka does, tells what is wrong with the settings rather than that there is no such topic. */
     private Outcome unknownTopic(ConfigChange change) {
         Decision decision = change.edit().decide(Map.of(), image.get().brokerOverrides());
-        if (decision instanceof Decision.Refuse refusal) {
+        if (decision instanceof Decision.Reject refusal) {
             return new Outcome(refusal.error(), refusal.message());
         }
         String name = ((ConfigResource.Topic) change.resource()).name();
         return new Outcome(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + name + "' does not exist.");
     }
 
-    private CompletionStage<List<Outcome>> change(List<Kept> kept) {
-        return store.alterConfigs(kept.stream().map(Kept::change).toList())
+    private CompletionStage<List<Outcome>> change(List<StoredChange> kept) {
+        return store.alterConfigs(kept.stream().map(StoredChange::change).toList())
                 .thenCompose(results -> settled(kept, results))
                 .exceptionally(failure -> same(kept, failed(failure)));
     }
 
-    private CompletionStage<List<Outcome>> settled(List<Kept> kept, List<AlterConfigsResult> results) {
+    private CompletionStage<List<Outcome>> settled(List<StoredChange> kept, List<AlterConfigsResult> results) {
         List<Outcome> outcomes = new ArrayList<>(results.size());
         long version = 0;
         for (int i = 0; i < results.size(); i++) {
@@ -180,9 +181,9 @@ public final class ConfigAlterer {
             if (result instanceof AlterConfigsResult.Altered altered) {
                 version = Math.max(version, altered.version());
                 outcomes.add(Outcome.DONE);
-            } else if (result instanceof AlterConfigsResult.Refused refused) {
-                outcomes.add(
-                        new Outcome(refused.refusal().error(), refused.refusal().message()));
+            } else if (result instanceof AlterConfigsResult.Rejected refused) {
+                outcomes.add(new Outcome(
+                        refused.rejection().error(), refused.rejection().message()));
             } else {
                 outcomes.add(unknownTopic(kept.get(i).change()));
             }
@@ -192,14 +193,14 @@ public final class ConfigAlterer {
                 : awaitServed.apply(version).thenApply(served -> outcomes);
     }
 
-    private static List<Outcome> same(List<Kept> kept, Outcome outcome) {
+    private static List<Outcome> same(List<StoredChange> kept, Outcome outcome) {
         return Collections.nCopies(kept.size(), outcome);
     }
 
-    private static Outcome late() {
+    private static Outcome timedOut() {
         return new Outcome(
                 ErrorCode.REQUEST_TIMED_OUT,
-                "The settings are not changed and in force after " + ANSWER_MAX.toMillis() + " ms; they may yet be.");
+                "The settings are not changed and in force after " + TIMEOUT.toMillis() + " ms; they may yet be.");
     }
 
     /** Retriable where the store cannot be asked; anything else is a defect, and is logged. */

@@ -1,10 +1,10 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.ConfigChange.Decision;
-import io.rowlock.broker.cluster.ConfigChange.Decision.Become;
-import io.rowlock.broker.cluster.ConfigChange.Decision.Refuse;
-import io.rowlock.broker.cluster.ConfigResource;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision.Reject;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision.Replace;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
@@ -38,13 +38,13 @@ final class ConfigEdits {
     }
 
     /** Topic settings are checked as a whole: what a wish does not touch must be right, too. */
-    ConfigChange.Edit ofTopic(ConfigWish wish) {
+    ConfigChange.Edit ofTopic(ConfigAlteration wish) {
         return (current, overrides) -> {
-            Map<String, String> next = wish.replaces() ? new TreeMap<>() : new TreeMap<>(current);
+            Map<String, String> next = wish.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
             for (ConfigOp op : wish.ops()) {
                 Setting setting = TopicConfigs.find(op.name());
                 if (isListOp(op) && !isList(setting)) {
-                    return new Refuse(
+                    return new Reject(
                             ErrorCode.INVALID_CONFIG,
                             "Can't " + op.operationName() + " to key " + op.name() + " because its type is not LIST.");
                 }
@@ -55,22 +55,22 @@ final class ConfigEdits {
             }
             try {
                 next.replaceAll(TopicConfigs::accept);
-                TopicSettings.checkTogether(next, atStart.inForce(overrides, self, unusable -> {}));
-                return new Become(InactiveTopicConfigs.removeFrom(next));
+                TopicSettings.checkConsistency(next, atStart.withUsable(overrides, self, unusable -> {}));
+                return new Replace(InactiveTopicConfigs.removeFrom(next));
             } catch (InvalidSettingException e) {
-                return new Refuse(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
+                return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }
         };
     }
 
     /** Of broker settings only what a wish changes is checked: others may be there that only other versions take. */
-    ConfigChange.Edit ofBroker(ConfigResource resource, ConfigWish wish) {
+    ConfigChange.Edit ofBroker(ConfigResource resource, ConfigAlteration wish) {
         return (current, overrides) -> {
-            Map<String, String> next = wish.replaces() ? new TreeMap<>() : new TreeMap<>(current);
+            Map<String, String> next = wish.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
             for (ConfigOp op : wish.ops()) {
                 Setting setting = BrokerConfigs.find(op.name());
                 if (isListOp(op) && !isList(setting)) {
-                    return new Refuse(
+                    return new Reject(
                             ErrorCode.INVALID_CONFIG,
                             "Config value " + (op.operation() == ConfigOp.APPEND ? "append" : "subtract")
                                     + " is not allowed for config key: " + op.name());
@@ -83,7 +83,7 @@ final class ConfigEdits {
             try {
                 return brokerDecision(resource, current, next, overrides);
             } catch (InvalidSettingException e) {
-                return new Refuse(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+                return new Reject(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
             }
         };
     }
@@ -95,7 +95,7 @@ final class ConfigEdits {
                 .filter(name -> !current.containsKey(name))
                 .toList();
         if (!readOnly.isEmpty()) {
-            return new Refuse(ErrorCode.INVALID_REQUEST, "Cannot update these configs dynamically: " + readOnly);
+            return new Reject(ErrorCode.INVALID_REQUEST, "Cannot update these configs dynamically: " + readOnly);
         }
         for (Map.Entry<String, String> entry : next.entrySet()) {
             if (!entry.getValue().equals(current.get(entry.getKey()))) {
@@ -103,8 +103,8 @@ final class ConfigEdits {
             }
         }
         BrokerOverrides after = ConfigResource.withBrokerConfigs(resource, overrides, next);
-        atStart.with(after.understood(unusable -> {}), self);
-        return new Become(next);
+        atStart.with(after.supported(unusable -> {}), self);
+        return new Replace(next);
     }
 
     private static boolean isListOp(ConfigOp op) {
@@ -120,8 +120,8 @@ final class ConfigEdits {
         return value != null && value.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE;
     }
 
-    private static Refuse tooLong(ConfigOp op) {
-        return new Refuse(
+    private static Reject tooLong(ConfigOp op) {
+        return new Reject(
                 ErrorCode.INVALID_CONFIG,
                 "The value of " + op.name() + " would be longer than " + Short.MAX_VALUE + " bytes.");
     }

@@ -3,8 +3,8 @@ package io.rowlock.broker.api.configs;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
@@ -68,7 +68,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             if (answered.add(new Resource(resource.resourceType(), resource.resourceName()))) {
                 DescribeConfigsResult result = entries < ENTRIES_MAX
                         ? describe(resource, request)
-                        : refused(ErrorCode.POLICY_VIOLATION, "Too many resources in one request.");
+                        : errorResult(ErrorCode.POLICY_VIOLATION, "Too many resources in one request.");
                 entries += 1 + result.configs().size();
                 results.add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
             }
@@ -82,26 +82,26 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             case ResourceTypes.BROKER -> broker(resource, request);
             case ResourceTypes.BROKER_LOGGER -> loggers(resource);
             // Neither has anything set here, which is what Kafka answers of those with nothing set.
-            case ResourceTypes.CLIENT_METRICS -> nothing(resource, "Client metrics subscription name");
-            case ResourceTypes.GROUP -> nothing(resource, "Group name");
-            default -> refused(ErrorCode.INVALID_REQUEST, "Unsupported resource type: " + resource.resourceType());
+            case ResourceTypes.CLIENT_METRICS -> emptyResult(resource, "Client metrics subscription name");
+            case ResourceTypes.GROUP -> emptyResult(resource, "Group name");
+            default -> errorResult(ErrorCode.INVALID_REQUEST, "Unsupported resource type: " + resource.resourceType());
         };
     }
 
     private DescribeConfigsResult topic(DescribeConfigsResource resource, DescribeConfigsRequest request) {
         String problem = TopicNames.problem(resource.resourceName());
         if (problem != null) {
-            return refused(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+            return errorResult(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
         }
         TopicInfo topic = image.get().topic(resource.resourceName());
         if (topic == null) {
-            return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "");
+            return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "");
         }
         try {
             return described(
                     TopicSettings.describe(topic.configs(), settings.get()), value -> false, resource, request);
         } catch (InvalidSettingException e) {
-            return refused(ErrorCode.INVALID_CONFIG, e.getMessage());
+            return errorResult(ErrorCode.INVALID_CONFIG, e.getMessage());
         }
     }
 
@@ -126,36 +126,37 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         try {
             return Integer.parseInt(name) == self
                     ? null
-                    : refused(ErrorCode.INVALID_REQUEST, "Unexpected broker id, expected " + self + butReceived + name);
+                    : errorResult(
+                            ErrorCode.INVALID_REQUEST, "Unexpected broker id, expected " + self + butReceived + name);
         } catch (NumberFormatException e) {
-            return refused(ErrorCode.INVALID_REQUEST, "Broker id must be an integer, but it is: " + name);
+            return errorResult(ErrorCode.INVALID_REQUEST, "Broker id must be an integer, but it is: " + name);
         }
     }
 
     private DescribeConfigsResult loggers(DescribeConfigsResource resource) {
         if (resource.resourceName().isEmpty()) {
-            return refused(ErrorCode.INVALID_REQUEST, "Broker id must not be empty");
+            return errorResult(ErrorCode.INVALID_REQUEST, "Broker id must not be empty");
         }
         DescribeConfigsResult refusal = checkNode(resource.resourceName(), " but received ");
         if (refusal != null) {
             return refusal;
         }
         List<DescribeConfigsResourceResult> configs = new ArrayList<>();
-        new TreeMap<>(logLevels.inForce()).forEach((logger, level) -> {
-            if (isAskedFor(logger, resource)) {
+        new TreeMap<>(logLevels.effectiveLevels()).forEach((logger, level) -> {
+            if (isRequested(logger, resource)) {
                 configs.add(ConfigEntries.logger(logger, level));
             }
         });
         return new DescribeConfigsResult().setConfigs(configs);
     }
 
-    private static DescribeConfigsResult nothing(DescribeConfigsResource resource, String what) {
+    private static DescribeConfigsResult emptyResult(DescribeConfigsResource resource, String what) {
         return resource.resourceName().isEmpty()
-                ? refused(ErrorCode.INVALID_REQUEST, what + " must not be empty")
+                ? errorResult(ErrorCode.INVALID_REQUEST, what + " must not be empty")
                 : new DescribeConfigsResult();
     }
 
-    private static boolean isAskedFor(String name, DescribeConfigsResource resource) {
+    private static boolean isRequested(String name, DescribeConfigsResource resource) {
         List<String> keys = resource.configurationKeys();
         return keys == null || keys.isEmpty() || keys.contains(name);
     }
@@ -167,7 +168,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             DescribeConfigsRequest request) {
         List<DescribeConfigsResourceResult> configs = new ArrayList<>();
         for (SettingValue value : values) {
-            if (isAskedFor(value.setting().name(), resource)) {
+            if (isRequested(value.setting().name(), resource)) {
                 configs.add(ConfigEntries.entry(
                         value, readOnly.test(value), request.includeSynonyms(), request.includeDocumentation()));
             }
@@ -175,7 +176,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         return new DescribeConfigsResult().setConfigs(configs);
     }
 
-    private static DescribeConfigsResult refused(ErrorCode error, @Nullable String message) {
+    private static DescribeConfigsResult errorResult(ErrorCode error, @Nullable String message) {
         return new DescribeConfigsResult().setErrorCode(error.code()).setErrorMessage(message);
     }
 }

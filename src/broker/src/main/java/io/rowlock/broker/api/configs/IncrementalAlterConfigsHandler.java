@@ -2,7 +2,7 @@ package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.configs.ConfigWish.Outcome;
+import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
@@ -26,15 +26,15 @@ public final class IncrementalAlterConfigsHandler
             RequestContext context,
             IncrementalAlterConfigsRequest request,
             Consumer<IncrementalAlterConfigsResponse> reply) {
-        List<ConfigWish> wishes = request.resources().stream()
-                .map(IncrementalAlterConfigsHandler::wish)
+        List<ConfigAlteration> wishes = request.resources().stream()
+                .map(IncrementalAlterConfigsHandler::toAlteration)
                 .toList();
         alterer.alter(wishes, request.validateOnly(), context.scheduler())
-                .thenAccept(outcomes -> reply.accept(answer(wishes, outcomes)));
+                .thenAccept(outcomes -> reply.accept(response(wishes, outcomes)));
     }
 
-    private static ConfigWish wish(AlterConfigsResource resource) {
-        return new ConfigWish(
+    private static ConfigAlteration toAlteration(AlterConfigsResource resource) {
+        return new ConfigAlteration(
                 resource.resourceType(),
                 resource.resourceName(),
                 false,
@@ -43,7 +43,7 @@ public final class IncrementalAlterConfigsHandler
                         .toList());
     }
 
-    private static IncrementalAlterConfigsResponse answer(List<ConfigWish> wishes, List<Outcome> outcomes) {
+    private static IncrementalAlterConfigsResponse response(List<ConfigAlteration> wishes, List<Outcome> outcomes) {
         List<AlterConfigsResourceResponse> responses = new ArrayList<>(wishes.size());
         for (int i = 0; i < wishes.size(); i++) {
             responses.add(new AlterConfigsResourceResponse()

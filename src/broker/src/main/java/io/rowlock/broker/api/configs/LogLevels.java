@@ -19,7 +19,7 @@ public interface LogLevels {
     }
 
     /** Every logger there is at this moment, with the level in force. */
-    Map<String, Level> inForce();
+    Map<String, Level> effectiveLevels();
 
     /** Gives a logger a level of its own, until the process ends. */
     void set(String logger, Level level);

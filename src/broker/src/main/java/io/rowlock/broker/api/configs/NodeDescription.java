@@ -1,7 +1,7 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.config.NodeConfigs;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingSource;

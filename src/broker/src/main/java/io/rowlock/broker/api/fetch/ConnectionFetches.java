@@ -1,6 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
-import io.rowlock.broker.partition.FollowerSession;
+import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.ReplicaState;
@@ -23,20 +23,20 @@ final class ConnectionFetches {
     private static final int SESSIONS_MAX = 4;
 
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
-    private final Set<PendingFetch> underWay = new HashSet<>();
+    private final Set<DelayedFetch> delayed = new HashSet<>();
     /** A replica asks again before it is answered, so that what it acknowledges need not wait, but not again and again. */
-    private static final int TURNS_MAX = 4;
+    private static final int QUEUED_MAX = 4;
 
-    private final SessionSlots slots;
+    private final FetchSessionQuota slots;
     private final RandomSource random;
-    private final Audience audience;
+    private final FetcherKind audience;
     /** Fetches in their order, the first of which is under way. */
-    private final Deque<Runnable> turns = new ArrayDeque<>();
+    private final Deque<Runnable> queued = new ArrayDeque<>();
 
     /** Of the replica at the other end, if it is one. */
     private @Nullable FollowerSession follower;
 
-    ConnectionFetches(SessionSlots slots, RandomSource random, Audience audience) {
+    ConnectionFetches(FetchSessionQuota slots, RandomSource random, FetcherKind audience) {
         this.slots = slots;
         this.random = random;
         this.audience = audience;
@@ -51,7 +51,9 @@ final class ConnectionFetches {
     FollowerSession follower(FetchRequest request, long nowNanos) {
         ReplicaState replica = request.replicaState();
         FollowerSession known = follower;
-        if (request.sessionEpoch() > 0 && known != null && known.isOf(replica.replicaId(), replica.replicaEpoch())) {
+        if (request.sessionEpoch() > 0
+                && known != null
+                && known.belongsTo(replica.replicaId(), replica.replicaEpoch())) {
             known.fetched(nowNanos);
             return known;
         }
@@ -66,14 +68,14 @@ final class ConnectionFetches {
         if (sessions.size() == SESSIONS_MAX) {
             endSession(sessions.keySet().iterator().next());
         }
-        if (!slots.take()) {
+        if (!slots.tryAcquire()) {
             return null;
         }
         int id;
         do {
             id = 1 + random.nextInt(Integer.MAX_VALUE - 1);
         } while (sessions.containsKey(id));
-        FetchSession session = new FetchSession(id, byTopicId, new FetchInterest(slots, audience));
+        FetchSession session = new FetchSession(id, byTopicId, new FetchPartitionSet(slots, audience));
         sessions.put(id, session);
         return session;
     }
@@ -81,58 +83,58 @@ final class ConnectionFetches {
     void endSession(int id) {
         FetchSession session = sessions.remove(id);
         if (session != null) {
-            session.interest().forgetAll();
-            slots.giveBack();
+            session.partitions().clear();
+            slots.release();
         }
     }
 
     /**
-     * Starts a fetch once those before it are answered, which wait for nothing more; {@link #turnOver} must follow when it is
+     * Starts a fetch once those before it are answered, which wait for nothing more; {@link #startNext} must follow when it is
      * answered.
      *
      * @throws IllegalStateException if too many wait
      */
-    void inTurn(Runnable fetch) {
-        if (turns.size() == TURNS_MAX) {
-            throw new IllegalStateException("a replica has more than " + TURNS_MAX + " fetches under way");
+    void enqueue(Runnable fetch) {
+        if (queued.size() == QUEUED_MAX) {
+            throw new IllegalStateException("a replica has more than " + QUEUED_MAX + " fetches under way");
         }
-        turns.add(fetch);
-        if (turns.size() == 1) {
+        queued.add(fetch);
+        if (queued.size() == 1) {
             fetch.run();
         } else {
-            hasten();
+            completeDelayed();
         }
     }
 
-    void turnOver() {
-        turns.poll();
-        Runnable next = turns.peek();
+    void startNext() {
+        queued.poll();
+        Runnable next = queued.peek();
         if (next != null) {
-            boolean last = turns.size() == 1;
+            boolean last = queued.size() == 1;
             next.run();
             if (!last) {
-                hasten();
+                completeDelayed();
             }
         }
     }
 
-    private void hasten() {
-        List.copyOf(underWay).forEach(PendingFetch::hasten);
+    private void completeDelayed() {
+        List.copyOf(delayed).forEach(DelayedFetch::forceComplete);
     }
 
-    void began(PendingFetch fetch) {
-        underWay.add(fetch);
+    void register(DelayedFetch fetch) {
+        delayed.add(fetch);
     }
 
-    void ended(PendingFetch fetch) {
-        underWay.remove(fetch);
+    void unregister(DelayedFetch fetch) {
+        delayed.remove(fetch);
     }
 
     /** The connection is gone. */
     void close() {
-        List.copyOf(underWay).forEach(PendingFetch::cancel);
-        underWay.clear();
-        turns.clear();
+        List.copyOf(delayed).forEach(DelayedFetch::cancel);
+        delayed.clear();
+        queued.clear();
         List.copyOf(sessions.keySet()).forEach(this::endSession);
     }
 }

@@ -2,8 +2,8 @@ package io.rowlock.broker.api.fetch;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.partition.Partitions;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
@@ -25,7 +25,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     /** The first version in which a leader can send a consumer elsewhere. */
     private static final int RACK_VERSION = 11;
 
-    private final SessionFetches sessions;
+    private final FetchSessionManager sessions;
     private final Supplier<MetadataImage> image;
     private final int nodeId;
     private final boolean nearestRead;
@@ -39,15 +39,15 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
      *     since the nodes change the setting one after the other
      */
     public FetchHandler(
-            Partitions partitions,
+            ReplicaManager partitions,
             Executor readers,
             RandomSource random,
-            SessionSlots slots,
+            FetchSessionQuota slots,
             int maxBytes,
             Supplier<MetadataImage> image,
             int nodeId,
             boolean nearestRead) {
-        this.sessions = new SessionFetches(partitions, readers, random, slots, maxBytes, Audience.CONSUMERS);
+        this.sessions = new FetchSessionManager(partitions, readers, random, slots, maxBytes, FetcherKind.CONSUMERS);
         this.image = image;
         this.nodeId = nodeId;
         this.nearestRead = nearestRead;
@@ -57,17 +57,19 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     public void handle(RequestContext context, FetchRequest request, Consumer<FetchResponse> reply) {
         if (request.replicaId() >= 0 || request.replicaState().replicaId() >= 0) {
             // Only a peer may say that it is a replica, and this is no listener for peers.
-            reply.accept(SessionFetches.failed(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
+            reply.accept(FetchSessionManager.failed(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
             return;
         }
-        FetchReader reader =
-                request.isolationLevel() == READ_COMMITTED ? FetchReader.COMMITTED_CONSUMER : FetchReader.CONSUMER;
-        sessions.handle(context, request, reader, any -> false, place(context, request), sessions.of(context), reply);
+        FetchVisibility reader = request.isolationLevel() == READ_COMMITTED
+                ? FetchVisibility.COMMITTED_CONSUMER
+                : FetchVisibility.CONSUMER;
+        sessions.handle(
+                context, request, reader, any -> false, replicaSelector(context, request), sessions.of(context), reply);
     }
 
-    private @Nullable ConsumerPlace place(RequestContext context, FetchRequest request) {
+    private @Nullable ReadReplicaSelector replicaSelector(RequestContext context, FetchRequest request) {
         return context.apiVersion() < RACK_VERSION || request.rackId().isEmpty()
                 ? null
-                : new ConsumerPlace(image, nodeId, context.listener(), request.rackId(), nearestRead);
+                : new ReadReplicaSelector(image, nodeId, context.listener(), request.rackId(), nearestRead);
     }
 }

@@ -1,12 +1,12 @@
 package io.rowlock.broker.api.fetch;
 
-import io.rowlock.broker.partition.LogSnapshot;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
-import io.rowlock.log.EpochEnd;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.ReadResult.FetchSlice;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class FetchPlan {
 
     private static final System.Logger LOG = System.getLogger(FetchPlan.class.getName());
 
-    private final List<FetchAnswer> answers = new ArrayList<>();
+    private final List<PartitionFetchResult> results = new ArrayList<>();
     private long bytes;
     private boolean urgent;
     private long available;
@@ -29,8 +29,8 @@ final class FetchPlan {
     private FetchPlan() {}
 
     /** Whether planning for these targets may have to read what is no longer in memory. */
-    static boolean needsDisk(List<FetchTarget> targets, FetchLimits limits) {
-        for (FetchTarget target : targets) {
+    static boolean needsDisk(List<CachedPartition> targets, FetchLimits limits) {
+        for (CachedPartition target : targets) {
             Partition partition = target.partition();
             if (partition != null) {
                 PartitionView view = partition.view();
@@ -45,81 +45,83 @@ final class FetchPlan {
         return false;
     }
 
-    static FetchPlan of(List<FetchTarget> targets, FetchLimits limits) {
+    static FetchPlan of(List<CachedPartition> targets, FetchLimits limits) {
         FetchPlan plan = new FetchPlan();
-        for (FetchTarget target : targets) {
+        for (CachedPartition target : targets) {
             if (plan.bytes >= limits.maxBytes() && plan.bytes > 0) {
                 break;
             }
-            plan.add(answer(target, limits, plan.bytes));
+            plan.add(planPartition(target, limits, plan.bytes));
         }
         return plan;
     }
 
-    private void add(FetchAnswer answer) {
-        answers.add(answer);
+    private void add(PartitionFetchResult answer) {
+        results.add(answer);
         bytes += answer.bytes();
         urgent |= answer.isUrgent();
         available += answer.availableBytes();
     }
 
     /** What to tell about a partition for which there is no room. */
-    static FetchAnswer withoutRecords(FetchTarget target, FetchLimits limits) {
-        return answer(target, limits.withoutRecords(), 1);
+    static PartitionFetchResult withoutRecords(CachedPartition target, FetchLimits limits) {
+        return planPartition(target, limits.withoutRecords(), 1);
     }
 
     private static long visibleEnd(PartitionView view, LogSnapshot log, FetchLimits limits) {
-        return switch (limits.reader()) {
+        return switch (limits.visibility()) {
             case CONSUMER -> view.highWatermark();
             case COMMITTED_CONSUMER -> view.lastStableOffset();
             case REPLICA -> log.endOffset();
         };
     }
 
-    private static FetchAnswer answer(FetchTarget target, FetchLimits limits, long taken) {
+    private static PartitionFetchResult planPartition(CachedPartition target, FetchLimits limits, long taken) {
         Partition partition = target.partition();
         if (partition == null) {
-            return FetchAnswer.failed(target, target.unresolved());
+            return PartitionFetchResult.failed(target, target.lookupError());
         }
         PartitionView view = partition.view();
         ErrorCode error = checkReplica(view, target, limits);
         if (error != ErrorCode.NONE) {
-            return FetchAnswer.failed(target, error);
+            return PartitionFetchResult.failed(target, error);
         }
         LogSnapshot log = view.openLog();
-        int nearer = nearerReplica(target, partition, view, limits);
-        if (nearer != ConsumerPlace.HERE) {
+        int nearer = preferredReadReplica(target, partition, view, limits);
+        if (nearer != ReadReplicaSelector.NONE) {
             return found(target, view, log, null, null, false, nearer);
         }
-        LogAgreement agreement = LogAgreement.of(log, target.fetchOffset(), target.lastFetchedEpoch());
-        if (agreement instanceof LogAgreement.OutOfRange) {
+        EpochDivergence agreement = EpochDivergence.of(log, target.fetchOffset(), target.lastFetchedEpoch());
+        if (agreement instanceof EpochDivergence.OutOfRange) {
             return outOfRange(target, view, log, limits);
         }
-        return agreement instanceof LogAgreement.Diverges diverges
-                ? found(target, view, log, diverges.end(), null, false, ConsumerPlace.HERE)
+        return agreement instanceof EpochDivergence.Diverges diverges
+                ? found(target, view, log, diverges.end(), null, false, ReadReplicaSelector.NONE)
                 : read(target, partition, view, limits, taken);
     }
 
     /** Only a leader sends consumers elsewhere, and only for what followers have, which is all below the high watermark. */
-    private static int nearerReplica(FetchTarget target, Partition partition, PartitionView view, FetchLimits limits) {
-        ConsumerPlace place = limits.place();
+    private static int preferredReadReplica(
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits) {
+        ReadReplicaSelector place = limits.replicaSelector();
         return place != null && view.status() == Status.LEADING && target.fetchOffset() <= view.highWatermark()
-                ? place.nearerReplica(partition, target.fetchOffset())
-                : ConsumerPlace.HERE;
+                ? place.preferredReadReplica(partition, target.fetchOffset())
+                : ReadReplicaSelector.NONE;
     }
 
     /** A consumer may leave open which epoch it means; a replica follows one. */
-    private static ErrorCode checkReplica(PartitionView view, FetchTarget target, FetchLimits limits) {
+    private static ErrorCode checkReplica(PartitionView view, CachedPartition target, FetchLimits limits) {
         int epoch = target.currentLeaderEpoch();
-        ErrorCode error = limits.place() == null ? view.checkLeader(epoch) : view.checkReplica(epoch);
+        ErrorCode error = limits.replicaSelector() == null ? view.checkLeader(epoch) : view.checkReplica(epoch);
         boolean leftOpen = limits.forReplica() && target.currentLeaderEpoch() < 0;
         return error == ErrorCode.NONE && leftOpen ? ErrorCode.FENCED_LEADER_EPOCH : error;
     }
 
     /** A replica is told with it where to start over. */
-    private static FetchAnswer outOfRange(FetchTarget target, PartitionView view, LogSnapshot log, FetchLimits limits) {
+    private static PartitionFetchResult outOfRange(
+            CachedPartition target, PartitionView view, LogSnapshot log, FetchLimits limits) {
         return limits.forReplica()
-                ? new FetchAnswer(
+                ? new PartitionFetchResult(
                         target,
                         ErrorCode.OFFSET_OUT_OF_RANGE,
                         view.highWatermark(),
@@ -128,50 +130,57 @@ final class FetchPlan {
                         null,
                         null,
                         false,
-                        ConsumerPlace.HERE)
-                : FetchAnswer.failed(target, ErrorCode.OFFSET_OUT_OF_RANGE);
+                        ReadReplicaSelector.NONE)
+                : PartitionFetchResult.failed(target, ErrorCode.OFFSET_OUT_OF_RANGE);
     }
 
-    private static FetchAnswer read(
-            FetchTarget target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+    private static PartitionFetchResult read(
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
         LogSnapshot log = view.openLog();
         long upperBound = visibleEnd(view, log, limits);
         boolean readable = target.fetchOffset() < upperBound;
         int room = (int) Math.max(0, Math.min(target.maxBytes(), limits.maxBytes() - taken));
         boolean noRoom = room == 0 && (taken > 0 || limits.forReplica());
-        if (!readable || noRoom || limits.held().test(partition)) {
-            return found(target, view, log, null, null, readable, ConsumerPlace.HERE);
+        if (!readable || noRoom || limits.throttled().test(partition)) {
+            return found(target, view, log, null, null, readable, ReadReplicaSelector.NONE);
         }
         try {
             ReadResult found = log.read(target.fetchOffset(), upperBound, room, taken == 0);
             return found instanceof FetchSlice slice
-                    ? found(target, view, log, null, slice, slice.records().sizeInBytes() == 0, ConsumerPlace.HERE)
+                    ? found(
+                            target,
+                            view,
+                            log,
+                            null,
+                            slice,
+                            slice.records().sizeInBytes() == 0,
+                            ReadReplicaSelector.NONE)
                     : outOfRange(target, view, log, limits);
         } catch (IOException | RuntimeException e) {
             return unreadable(target, partition, limits, e);
         }
     }
 
-    private static FetchAnswer unreadable(
-            FetchTarget target, Partition partition, FetchLimits limits, Exception cause) {
+    private static PartitionFetchResult unreadable(
+            CachedPartition target, Partition partition, FetchLimits limits, Exception cause) {
         ErrorCode now = checkReplica(partition.view(), target, limits);
         if (now != ErrorCode.NONE) {
             // Its files were taken away under the reader.
-            return FetchAnswer.failed(target, now);
+            return PartitionFetchResult.failed(target, now);
         }
         LOG.log(System.Logger.Level.ERROR, "Cannot read partition " + partition, cause);
-        return FetchAnswer.failed(target, ErrorCode.KAFKA_STORAGE_ERROR);
+        return PartitionFetchResult.failed(target, ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
-    private static FetchAnswer found(
-            FetchTarget target,
+    private static PartitionFetchResult found(
+            CachedPartition target,
             PartitionView view,
             LogSnapshot log,
             @Nullable EpochEnd diverging,
             @Nullable FetchSlice slice,
             boolean crowdedOut,
             int nearerReplica) {
-        return new FetchAnswer(
+        return new PartitionFetchResult(
                 target,
                 ErrorCode.NONE,
                 view.highWatermark(),
@@ -183,8 +192,8 @@ final class FetchPlan {
                 nearerReplica);
     }
 
-    List<FetchAnswer> answers() {
-        return answers;
+    List<PartitionFetchResult> results() {
+        return results;
     }
 
     /**
@@ -200,13 +209,13 @@ final class FetchPlan {
      * partition that cannot be read it tells the error: sending would meet it in the middle of the answer, and end the
      * connection for all partitions. Takes the place of this plan.
      */
-    FetchPlan warmed(FetchLimits limits) {
+    FetchPlan prefetched(FetchLimits limits) {
         FetchPlan warm = new FetchPlan();
-        answers.forEach(answer -> warm.add(warmed(answer, limits)));
+        results.forEach(answer -> warm.add(prefetched(answer, limits)));
         return warm;
     }
 
-    private static FetchAnswer warmed(FetchAnswer answer, FetchLimits limits) {
+    private static PartitionFetchResult prefetched(PartitionFetchResult answer, FetchLimits limits) {
         Partition partition = answer.target().partition();
         if (partition == null || answer.slice() == null || answer.slice().hot()) {
             return answer;
@@ -222,6 +231,6 @@ final class FetchPlan {
 
     /** Gives back the references that the plan holds. */
     void release() {
-        answers.forEach(FetchAnswer::release);
+        results.forEach(PartitionFetchResult::release);
     }
 }

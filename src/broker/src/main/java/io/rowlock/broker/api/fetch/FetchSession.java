@@ -8,15 +8,15 @@ final class FetchSession {
 
     private final int id;
     private final boolean byTopicId;
-    private final FetchInterest interest;
+    private final FetchPartitionSet partitions;
     private int nextEpoch = 1;
 
     /**
      * @param byTopicId whether the client names topics by id, which may not change within a session
      * @param interest of no partition yet
      */
-    FetchSession(int id, boolean byTopicId, FetchInterest interest) {
-        this.interest = interest;
+    FetchSession(int id, boolean byTopicId, FetchPartitionSet interest) {
+        this.partitions = interest;
         this.id = id;
         this.byTopicId = byTopicId;
     }
@@ -29,8 +29,8 @@ final class FetchSession {
         return byTopicId;
     }
 
-    FetchInterest interest() {
-        return interest;
+    FetchPartitionSet partitions() {
+        return partitions;
     }
 
     int nextEpoch() {

@@ -1,11 +1,11 @@
 package io.rowlock.broker.api.fetch;
 
-import io.rowlock.broker.partition.FollowerSession;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionOwner;
 import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
@@ -24,11 +24,11 @@ import java.util.concurrent.Executor;
 final class FollowerAcks {
 
     /** No leader has it. */
-    private static final int EPOCH_TO_COME = Integer.MAX_VALUE;
+    private static final int FUTURE_EPOCH = Integer.MAX_VALUE;
 
-    private final Partitions partitions;
+    private final ReplicaManager partitions;
 
-    FollowerAcks(Partitions partitions) {
+    FollowerAcks(ReplicaManager partitions) {
         this.partitions = partitions;
     }
 
@@ -39,7 +39,7 @@ final class FollowerAcks {
      * @param session that the request is of
      * @param host where the caller runs
      */
-    void take(FollowerSession session, FetchRequest request, long nowNanos, Executor host) {
+    void process(FollowerSession session, FetchRequest request, long nowNanos, Executor host) {
         Map<PartitionOwner, List<FollowerFetch>> byOwner = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition asked : topic.partitions()) {
@@ -50,7 +50,7 @@ final class FollowerAcks {
                 PartitionView view = partition == null ? null : partition.view();
                 ErrorCode error =
                         view == null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : view.checkLeader(asked.currentLeaderEpoch());
-                if (partition != null && view != null && error == ErrorCode.NONE && agrees(view, asked)) {
+                if (partition != null && view != null && error == ErrorCode.NONE && logMatches(view, asked)) {
                     byOwner.computeIfAbsent(partition.owner(), owner -> new ArrayList<>())
                             .add(new FollowerFetch(
                                     partition,
@@ -60,11 +60,11 @@ final class FollowerAcks {
                 } else if (error != ErrorCode.NONE && error != ErrorCode.FENCED_LEADER_EPOCH) {
                     // Should this node begin to lead before it answers, the follower has to ask again: this did not
                     // count.
-                    asked.setCurrentLeaderEpoch(EPOCH_TO_COME);
+                    asked.setCurrentLeaderEpoch(FUTURE_EPOCH);
                 }
             }
         }
-        byOwner.forEach((owner, fetched) -> owner.followerFetched(session, fetched, nowNanos, host));
+        byOwner.forEach((owner, fetched) -> owner.onFollowerFetch(session, fetched, nowNanos, host));
         if (!request.forgottenTopicsData().isEmpty()) {
             leave(session, request.forgottenTopicsData(), host);
         }
@@ -82,12 +82,12 @@ final class FollowerAcks {
                 }
             }
         }
-        byOwner.forEach((owner, left) -> owner.followerLeft(session, left, host));
+        byOwner.forEach((owner, left) -> owner.onFollowerLeft(session, left, host));
     }
 
-    private static boolean agrees(PartitionView view, FetchPartition asked) {
+    private static boolean logMatches(PartitionView view, FetchPartition asked) {
         return asked.currentLeaderEpoch() >= 0
-                && LogAgreement.of(view.leaderLog(), asked.fetchOffset(), asked.lastFetchedEpoch())
-                        instanceof LogAgreement.Agrees;
+                && EpochDivergence.of(view.leaderLog(), asked.fetchOffset(), asked.lastFetchedEpoch())
+                        instanceof EpochDivergence.Matches;
     }
 }

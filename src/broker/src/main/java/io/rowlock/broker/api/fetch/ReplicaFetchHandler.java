@@ -2,13 +2,13 @@ package io.rowlock.broker.api.fetch;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.partition.Partitions;
-import io.rowlock.broker.partition.ReplicationThrottle;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
@@ -36,7 +36,7 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
     /** The first version that carries the broker epoch. */
     public static final int LOWEST_VERSION = 15;
 
-    private final SessionFetches sessions;
+    private final FetchSessionManager sessions;
     private final FollowerAcks acks;
     private final Supplier<MetadataImage> image;
     private final Clock clock;
@@ -52,23 +52,23 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
      * @param servingReplicas whether followers serve consumers, and so are told at once how much they may show
      */
     public ReplicaFetchHandler(
-            Partitions partitions,
+            ReplicaManager partitions,
             Executor readers,
             Clock clock,
             RandomSource random,
-            SessionSlots slots,
+            FetchSessionQuota slots,
             Supplier<MetadataImage> image,
             int nodeId,
             ReplicationThrottle throttle,
             boolean servingReplicas) {
         // How much an answer may hold is the follower's to say: its own settings bound what it has in memory.
-        this.sessions = new SessionFetches(
+        this.sessions = new FetchSessionManager(
                 partitions,
                 readers,
                 random,
                 slots,
                 Integer.MAX_VALUE,
-                servingReplicas ? Audience.SERVING_REPLICAS : Audience.REPLICAS);
+                servingReplicas ? FetcherKind.SERVING_REPLICAS : FetcherKind.REPLICAS);
         this.acks = new FollowerAcks(partitions);
         this.image = image;
         this.clock = clock;
@@ -79,30 +79,31 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
     @Override
     public void handle(RequestContext context, FetchRequest request, Consumer<FetchResponse> reply) {
         ErrorCode refusal = check(request);
-        if (refusal == ErrorCode.NONE && asksForItself(request)) {
+        if (refusal == ErrorCode.NONE && isFencingProbe(request)) {
             // In its turn, which ends the wait of the fetch before: answers leave in the order of requests.
             ConnectionFetches turns = sessions.of(context);
-            turns.inTurn(() -> {
-                reply.accept(SessionFetches.failed(standing(request.replicaState())));
-                turns.turnOver();
+            turns.enqueue(() -> {
+                reply.accept(FetchSessionManager.failed(fencingStatus(request.replicaState())));
+                turns.startNext();
             });
             return;
         }
         if (refusal != ErrorCode.NONE) {
-            reply.accept(SessionFetches.failed(refusal));
+            reply.accept(FetchSessionManager.failed(refusal));
             return;
         }
         long now = clock.monotonicNanos();
         ConnectionFetches fetches = sessions.of(context);
-        acks.take(fetches.follower(request, now), request, now, context);
+        acks.process(fetches.follower(request, now), request, now, context);
         int follower = request.replicaState().replicaId();
         Predicate<Partition> held =
                 partition -> !throttle.pause(partition.key().id(), follower).isZero();
-        fetches.inTurn(() -> sessions.handle(context, request, FetchReader.REPLICA, held, null, fetches, answer -> {
-            count(answer, follower);
-            reply.accept(answer);
-            fetches.turnOver();
-        }));
+        fetches.enqueue(
+                () -> sessions.handle(context, request, FetchVisibility.REPLICA, held, null, fetches, answer -> {
+                    count(answer, follower);
+                    reply.accept(answer);
+                    fetches.startNext();
+                }));
     }
 
     private void count(FetchResponse answer, int follower) {
@@ -111,19 +112,19 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
                 Records records = partition.records();
                 if (records != null && records.sizeInBytes() > 0) {
                     PartitionId id = new PartitionId(topic.topicId(), partition.partitionIndex());
-                    throttle.copied(id, follower, records.sizeInBytes());
+                    throttle.record(id, follower, records.sizeInBytes());
                 }
             }
         }
     }
 
-    private static boolean asksForItself(FetchRequest request) {
-        return request.sessionEpoch() == SessionFetches.EPOCH_WITHOUT_SESSION
+    private static boolean isFencingProbe(FetchRequest request) {
+        return request.sessionEpoch() == FetchSessionManager.EPOCH_WITHOUT_SESSION
                 && request.topics().isEmpty();
     }
 
     /** What a node hears that cannot ask the store whether others have deposed it. */
-    private ErrorCode standing(ReplicaState replica) {
+    private ErrorCode fencingStatus(ReplicaState replica) {
         NodeInfo node = image.get().node(replica.replicaId());
         boolean deposed =
                 node != null && node.brokerEpoch() == replica.replicaEpoch() && node.state() == NodeState.FENCED;

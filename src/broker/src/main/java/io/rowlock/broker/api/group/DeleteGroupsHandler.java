@@ -39,7 +39,7 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
             List<DeletableGroupResult> results,
             Consumer<DeleteGroupsResponse> reply) {
         int end = Math.min(groupIds.size(), results.size() + BATCH_SIZE);
-        Gathering.<String, DeletableGroupResult>of(
+        FanOut.<String, DeletableGroupResult>collect(
                 groupIds.subList(results.size(), end),
                 (groupId, answer) ->
                         coordinator.deleteGroup(groupId, context, error -> answer.accept(result(groupId, error))),

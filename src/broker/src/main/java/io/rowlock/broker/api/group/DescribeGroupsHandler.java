@@ -3,12 +3,12 @@ package io.rowlock.broker.api.group;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.metadata.AuthorizedOperations;
-import io.rowlock.broker.group.Bytes;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.GroupPhase;
-import io.rowlock.broker.group.GroupSnapshot;
-import io.rowlock.broker.group.JoinProtocol;
-import io.rowlock.broker.group.MemberSnapshot;
+import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.JoinProtocol;
+import io.rowlock.broker.group.store.MemberSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeGroupsRequest;
 import io.rowlock.protocol.message.DescribeGroupsResponse;
@@ -39,20 +39,20 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
 
     @Override
     public void handle(RequestContext context, DescribeGroupsRequest request, Consumer<DescribeGroupsResponse> reply) {
-        AnswerBudget budget = new AnswerBudget();
-        Gathering.<String, DescribedGroup>of(
+        ResponseSizeBudget budget = new ResponseSizeBudget();
+        FanOut.<String, DescribedGroup>collect(
                 new LinkedHashSet<>(request.groups()),
                 (groupId, answer) -> coordinator.describe(
                         groupId,
                         context,
                         found -> answer.accept(
                                 found.group() == null
-                                        ? refusal(
+                                        ? errorResponse(
                                                 groupId,
                                                 found.error(),
                                                 context.apiVersion(),
                                                 request.includeAuthorizedOperations())
-                                        : answer(
+                                        : describeWithinBudget(
                                                 found.group(),
                                                 budget,
                                                 context.apiVersion(),
@@ -60,21 +60,22 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
                 groups -> reply.accept(new DescribeGroupsResponse().setGroups(groups)));
     }
 
-    private static DescribedGroup refusal(String groupId, ErrorCode error, short version, boolean withOperations) {
+    private static DescribedGroup errorResponse(
+            String groupId, ErrorCode error, short version, boolean withOperations) {
         DescribedGroup refused = new DescribedGroup().setGroupId(groupId);
         if (error != ErrorCode.GROUP_ID_NOT_FOUND) {
             return refused.setErrorCode(error.code());
         }
-        refused.setGroupState(GroupPhase.DEAD.displayName());
+        refused.setGroupState(ClassicGroupState.DEAD.displayName());
         return version < MESSAGE_VERSION
                 ? refused.setAuthorizedOperations(operations(withOperations))
                 : refused.setErrorCode(error.code()).setErrorMessage("Group " + groupId + " not found.");
     }
 
-    private static DescribedGroup answer(
-            GroupSnapshot group, AnswerBudget budget, short version, boolean withOperations) {
+    private static DescribedGroup describeWithinBudget(
+            GroupSnapshot group, ResponseSizeBudget budget, short version, boolean withOperations) {
         DescribedGroup described = description(group, withOperations);
-        if (budget.take(bytes(described))) {
+        if (budget.tryReserve(bytes(described))) {
             return described;
         }
         DescribedGroup refused = new DescribedGroup()
@@ -100,7 +101,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
     }
 
     private static DescribedGroup description(GroupSnapshot group, boolean withOperations) {
-        String protocol = group.phase() == GroupPhase.STABLE ? group.protocol() : null;
+        String protocol = group.phase() == ClassicGroupState.STABLE ? group.protocol() : null;
         List<DescribedGroupMember> members = new ArrayList<>(group.members().size());
         for (MemberSnapshot member : group.members()) {
             members.add(description(member, protocol));
@@ -115,7 +116,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
     }
 
     private static int operations(boolean asked) {
-        return asked ? AuthorizedOperations.GROUP : AuthorizedOperations.NOT_ASKED;
+        return asked ? AuthorizedOperations.GROUP : AuthorizedOperations.OMITTED;
     }
 
     /** @param protocol by which shares are assigned, or null if they are not yet */

@@ -2,11 +2,11 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.SlotHolder;
+import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
@@ -45,7 +45,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     public void handle(
             RequestContext context, FindCoordinatorRequest request, Consumer<FindCoordinatorResponse> reply) {
         if (context.apiVersion() >= BATCH_VERSION) {
-            AnswerBudget budget = new AnswerBudget();
+            ResponseSizeBudget budget = new ResponseSizeBudget();
             reply.accept(new FindCoordinatorResponse()
                     .setCoordinators(request.coordinatorKeys().stream()
                             .distinct()
@@ -63,33 +63,33 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     }
 
     /** For a key that the answer has no room for the error that has clients ask again. */
-    private Coordinator find(RequestContext context, byte type, String key, AnswerBudget budget) {
+    private Coordinator find(RequestContext context, byte type, String key, ResponseSizeBudget budget) {
         Coordinator found = find(context, type, key);
         String message = found.errorMessage();
         long bytes = (long) KEY_BYTES + key.length() + found.host().length() + (message == null ? 0 : message.length());
-        return budget.take(bytes)
+        return budget.tryReserve(bytes)
                 ? found
-                : refused(new Coordinator().setKey(key), ErrorCode.COORDINATOR_NOT_AVAILABLE, null);
+                : failure(new Coordinator().setKey(key), ErrorCode.COORDINATOR_NOT_AVAILABLE, null);
     }
 
     private Coordinator find(RequestContext context, byte type, String key) {
         Coordinator answer = new Coordinator().setKey(key);
         if (type != GROUP) {
             return switch (type) {
-                case TRANSACTION -> refused(answer, noTransactions(context), "There are no transactions.");
-                case SHARE -> refused(answer, ErrorCode.UNSUPPORTED_VERSION, "There are no share groups.");
+                case TRANSACTION -> failure(answer, noTransactions(context), "There are no transactions.");
+                case SHARE -> failure(answer, ErrorCode.UNSUPPORTED_VERSION, "There are no share groups.");
                 default ->
-                    refused(answer, ErrorCode.INVALID_REQUEST, "There are no coordinators of type " + type + ".");
+                    failure(answer, ErrorCode.INVALID_REQUEST, "There are no coordinators of type " + type + ".");
             };
         }
-        int holder = coordinator.coordinator(key);
-        NodeInfo node = holder == SlotHolder.NOBODY ? null : image.get().node(holder);
+        int holder = coordinator.coordinatorNodeId(key);
+        NodeInfo node = holder == SlotHolder.NO_NODE ? null : image.get().node(holder);
         if (node == null || !node.isServing()) {
-            return refused(answer, ErrorCode.COORDINATOR_NOT_AVAILABLE, "No node that is alive has the group's slot.");
+            return failure(answer, ErrorCode.COORDINATOR_NOT_AVAILABLE, "No node that is alive has the group's slot.");
         }
         Endpoint endpoint = node.endpoints().get(context.listener());
         return endpoint == null
-                ? refused(answer, ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator does not have this listener.")
+                ? failure(answer, ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator does not have this listener.")
                 : answer.setNodeId(holder)
                         .setHost(endpoint.host())
                         .setPort(endpoint.port())
@@ -102,7 +102,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                 : ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     }
 
-    private static Coordinator refused(Coordinator answer, ErrorCode error, @Nullable String message) {
+    private static Coordinator failure(Coordinator answer, ErrorCode error, @Nullable String message) {
         return answer.setErrorCode(error.code())
                 .setErrorMessage(message)
                 .setNodeId(-1)

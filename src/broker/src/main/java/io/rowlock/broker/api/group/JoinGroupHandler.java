@@ -2,11 +2,11 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.group.Bytes;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.JoinAnswer;
-import io.rowlock.broker.group.JoinCommand;
-import io.rowlock.broker.group.JoinProtocol;
+import io.rowlock.broker.group.classic.JoinCommand;
+import io.rowlock.broker.group.classic.JoinResult;
+import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.JoinGroupRequest;
 import io.rowlock.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -33,9 +33,9 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
 
     @Override
     public void handle(RequestContext context, JoinGroupRequest request, Consumer<JoinGroupResponse> reply) {
-        Consumer<JoinAnswer> answer = decided -> reply.accept(response(decided, context.apiVersion()));
-        Consumer<ErrorCode> refused = error -> answer.accept(JoinAnswer.refused(error, request.memberId()));
-        ErrorCode error = GroupTexts.check(request.groupId(), request.groupInstanceId());
+        Consumer<JoinResult> answer = decided -> reply.accept(response(decided, context.apiVersion()));
+        Consumer<ErrorCode> refused = error -> answer.accept(JoinResult.failure(error, request.memberId()));
+        ErrorCode error = GroupRequestStrings.check(request.groupId(), request.groupInstanceId());
         if (error != ErrorCode.NONE) {
             refused.accept(error);
             return;
@@ -55,13 +55,13 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
         return new JoinCommand(
                 request.memberId(),
                 request.groupInstanceId(),
-                GroupTexts.clientId(context),
-                GroupTexts.clientHost(context),
+                GroupRequestStrings.clientId(context),
+                GroupRequestStrings.clientHost(context),
                 request.sessionTimeoutMs(),
                 rebalanceTimeoutMs(request),
                 request.protocolType(),
                 protocols(request),
-                GroupTexts.reason(request.reason()),
+                GroupRequestStrings.reason(request.reason()),
                 version >= KNOWN_MEMBER_ID_VERSION,
                 version >= SKIP_ASSIGNMENT_VERSION);
     }
@@ -83,9 +83,9 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
         return List.copyOf(protocols);
     }
 
-    private static JoinGroupResponse response(JoinAnswer answer, short version) {
+    private static JoinGroupResponse response(JoinResult answer, short version) {
         List<JoinGroupResponseMember> members = new ArrayList<>(answer.members().size());
-        for (JoinAnswer.Joined member : answer.members()) {
+        for (JoinResult.JoinedMember member : answer.members()) {
             members.add(new JoinGroupResponseMember()
                     .setMemberId(member.memberId())
                     .setGroupInstanceId(member.instanceId())

@@ -3,8 +3,8 @@ package io.rowlock.broker.api.group;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.LeaveAnswer;
-import io.rowlock.broker.group.LeavingMember;
+import io.rowlock.broker.group.classic.LeaveResult;
+import io.rowlock.broker.group.classic.LeavingMember;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.LeaveGroupRequest;
 import io.rowlock.protocol.message.LeaveGroupResponse;
@@ -26,10 +26,10 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
 
     @Override
     public void handle(RequestContext context, LeaveGroupRequest request, Consumer<LeaveGroupResponse> reply) {
-        Consumer<LeaveAnswer> answer = decided -> reply.accept(response(decided, context.apiVersion()));
-        ErrorCode error = GroupTexts.check(request.groupId());
+        Consumer<LeaveResult> answer = decided -> reply.accept(response(decided, context.apiVersion()));
+        ErrorCode error = GroupRequestStrings.check(request.groupId());
         if (error != ErrorCode.NONE) {
-            answer.accept(LeaveAnswer.refused(error));
+            answer.accept(LeaveResult.failure(error));
             return;
         }
         List<LeavingMember> members = members(context.apiVersion(), request);
@@ -39,7 +39,9 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
                 context,
                 (group, now) -> group.leave(members, now, answer),
                 refusal -> answer.accept(
-                        refusal == ErrorCode.GROUP_ID_NOT_FOUND ? nobodyThere(members) : LeaveAnswer.refused(refusal)));
+                        refusal == ErrorCode.GROUP_ID_NOT_FOUND
+                                ? unknownMembers(members)
+                                : LeaveResult.failure(refusal)));
     }
 
     private static List<LeavingMember> members(short version, LeaveGroupRequest request) {
@@ -47,27 +49,29 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
                 ? List.of(new LeavingMember(request.memberId(), null, null))
                 : request.members().stream()
                         .map(member -> new LeavingMember(
-                                member.memberId(), member.groupInstanceId(), GroupTexts.reason(member.reason())))
+                                member.memberId(),
+                                member.groupInstanceId(),
+                                GroupRequestStrings.reason(member.reason())))
                         .toList();
     }
 
-    private static LeaveAnswer nobodyThere(List<LeavingMember> members) {
-        return new LeaveAnswer(
+    private static LeaveResult unknownMembers(List<LeavingMember> members) {
+        return new LeaveResult(
                 ErrorCode.NONE,
                 members.stream()
-                        .map(member -> new LeaveAnswer.Left(
+                        .map(member -> new LeaveResult.MemberResult(
                                 member.memberId(), member.instanceId(), ErrorCode.UNKNOWN_MEMBER_ID))
                         .toList());
     }
 
-    private static LeaveGroupResponse response(LeaveAnswer answer, short version) {
+    private static LeaveGroupResponse response(LeaveResult answer, short version) {
         if (version < BATCH_VERSION) {
             ErrorCode error =
                     answer.error() == ErrorCode.NONE ? answer.members().get(0).error() : answer.error();
             return new LeaveGroupResponse().setErrorCode(error.code());
         }
         List<MemberResponse> members = new ArrayList<>(answer.members().size());
-        for (LeaveAnswer.Left left : answer.members()) {
+        for (LeaveResult.MemberResult left : answer.members()) {
             members.add(new MemberResponse()
                     .setMemberId(left.memberId())
                     .setGroupInstanceId(left.instanceId())

@@ -3,8 +3,8 @@ package io.rowlock.broker.api.group;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.GroupListing;
-import io.rowlock.broker.group.ListedGroups;
+import io.rowlock.broker.group.GroupListResult;
+import io.rowlock.broker.group.GroupOverview;
 import io.rowlock.protocol.message.ListGroupsRequest;
 import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
@@ -28,11 +28,11 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, Li
         coordinator.list(context, listed -> reply.accept(response(request, listed)));
     }
 
-    private static ListGroupsResponse response(ListGroupsRequest request, ListedGroups listed) {
+    private static ListGroupsResponse response(ListGroupsRequest request, GroupListResult listed) {
         List<ListedGroup> groups = new ArrayList<>();
-        if (isAskedFor(request.typesFilter(), TYPE)) {
-            for (GroupListing group : listed.groups()) {
-                if (isAskedFor(request.statesFilter(), group.phase().displayName())) {
+        if (matches(request.typesFilter(), TYPE)) {
+            for (GroupOverview group : listed.groups()) {
+                if (matches(request.statesFilter(), group.phase().displayName())) {
                     groups.add(new ListedGroup()
                             .setGroupId(group.groupId())
                             .setProtocolType(group.protocolType() == null ? "" : group.protocolType())
@@ -44,7 +44,7 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, Li
         return new ListGroupsResponse().setErrorCode(listed.error().code()).setGroups(groups);
     }
 
-    private static boolean isAskedFor(List<String> filter, String value) {
+    private static boolean matches(List<String> filter, String value) {
         return filter.isEmpty() || filter.stream().anyMatch(value::equalsIgnoreCase);
     }
 }

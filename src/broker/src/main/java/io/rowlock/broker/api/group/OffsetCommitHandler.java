@@ -2,14 +2,14 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.group.CommitAnswer;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.MemberClaim;
-import io.rowlock.broker.group.OffsetCommit;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.WriteRules;
+import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.offsets.OffsetCommitResult;
+import io.rowlock.broker.group.store.GroupWriteValidator;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
@@ -57,7 +57,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         MemberClaim claim =
                 new MemberClaim(request.memberId(), request.groupInstanceId(), request.generationIdOrMemberEpoch());
         coordinator.commit(request.groupId(), claim, plan.offsets, context, answer -> {
-            plan.answer(answer);
+            plan.applyResult(answer);
             reply.accept(response);
         });
     }
@@ -81,7 +81,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         }
 
         OffsetCommitResponse response() {
-            ErrorCode refusal = WriteRules.isGroupId(request.groupId()) ? ErrorCode.NONE : ErrorCode.INVALID_GROUP_ID;
+            ErrorCode refusal =
+                    GroupWriteValidator.isValidGroupId(request.groupId()) ? ErrorCode.NONE : ErrorCode.INVALID_GROUP_ID;
             MetadataImage now = image.get();
             List<OffsetCommitResponseTopic> topics =
                     new ArrayList<>(request.topics().size());
@@ -132,10 +133,10 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             return metadata.length() > metadataMax ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE;
         }
 
-        void answer(CommitAnswer answer) {
+        void applyResult(OffsetCommitResult answer) {
             ErrorCode error = answer.error();
             if (error == ErrorCode.NONE) {
-                answerMissing(answer.missingTopics());
+                markMissingTopics(answer.missingTopics());
                 return;
             }
             boolean known = error != ErrorCode.GROUP_ID_NOT_FOUND || version >= UNKNOWN_GROUP_VERSION;
@@ -144,7 +145,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         }
 
         /** These topics were deleted, which this node's metadata did not show yet. */
-        private void answerMissing(Set<UUID> topics) {
+        private void markMissingTopics(Set<UUID> topics) {
             for (int i = 0; i < awaited.size(); i++) {
                 if (topics.contains(offsets.get(i).key().topicId())) {
                     awaited.get(i).setErrorCode(unknownTopic().code());

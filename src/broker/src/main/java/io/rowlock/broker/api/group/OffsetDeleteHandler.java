@@ -2,13 +2,13 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.TopicInfo;
-import io.rowlock.broker.group.DeletedOffsets;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.OffsetKey;
-import io.rowlock.broker.group.TopicOffsets;
-import io.rowlock.broker.group.WriteRules;
+import io.rowlock.broker.group.offsets.OffsetDeleteResult;
+import io.rowlock.broker.group.offsets.TopicOffsetKeys;
+import io.rowlock.broker.group.store.GroupWriteValidator;
+import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetDeleteRequest;
 import io.rowlock.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
@@ -36,23 +36,23 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     @Override
     public void handle(RequestContext context, OffsetDeleteRequest request, Consumer<OffsetDeleteResponse> reply) {
         String groupId = request.groupId();
-        if (groupId.isEmpty() || !WriteRules.isGroupId(groupId)) {
+        if (groupId.isEmpty() || !GroupWriteValidator.isValidGroupId(groupId)) {
             reply.accept(new OffsetDeleteResponse().setErrorCode(ErrorCode.INVALID_GROUP_ID.code()));
             return;
         }
         MetadataImage now = image.get();
-        List<TopicOffsets> known = new ArrayList<>();
+        List<TopicOffsetKeys> known = new ArrayList<>();
         for (OffsetDeleteRequestTopic asked : request.topics()) {
             TopicInfo topic = now.topic(asked.name());
             if (topic != null) {
                 known.add(offsets(groupId, topic, asked));
             }
         }
-        coordinator.deleteOffsets(groupId, known, context, deleted -> reply.accept(answer(request, now, deleted)));
+        coordinator.deleteOffsets(groupId, known, context, deleted -> reply.accept(response(request, now, deleted)));
     }
 
-    private static TopicOffsets offsets(String groupId, TopicInfo topic, OffsetDeleteRequestTopic asked) {
-        return new TopicOffsets(
+    private static TopicOffsetKeys offsets(String groupId, TopicInfo topic, OffsetDeleteRequestTopic asked) {
+        return new TopicOffsetKeys(
                 topic.name(),
                 asked.partitions().stream()
                         .filter(partition -> exists(topic, partition))
@@ -66,8 +66,8 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
                 && partition.partitionIndex() < topic.partitions().size();
     }
 
-    private static OffsetDeleteResponse answer(
-            OffsetDeleteRequest request, MetadataImage image, DeletedOffsets deleted) {
+    private static OffsetDeleteResponse response(
+            OffsetDeleteRequest request, MetadataImage image, OffsetDeleteResult deleted) {
         if (deleted.error() != ErrorCode.NONE) {
             return new OffsetDeleteResponse().setErrorCode(deleted.error().code());
         }

@@ -2,10 +2,10 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.group.FetchedOffsets;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.WriteRules;
+import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetFetchRequest;
 import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
@@ -45,18 +45,18 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     @Override
     public void handle(RequestContext context, OffsetFetchRequest request, Consumer<OffsetFetchResponse> reply) {
         short version = context.apiVersion();
-        AnswerBudget budget = new AnswerBudget();
+        ResponseSizeBudget budget = new ResponseSizeBudget();
         if (version < BATCH_VERSION) {
             fetch(context, budget, asGroup(request), answer -> reply.accept(single(version, request, answer)));
             return;
         }
-        Gathering.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>of(
-                firstOfEach(request.groups()),
+        FanOut.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>collect(
+                distinctGroups(request.groups()),
                 (group, answer) -> fetch(context, budget, group, answer),
                 groups -> reply.accept(new OffsetFetchResponse().setGroups(groups)));
     }
 
-    private static Collection<OffsetFetchRequestGroup> firstOfEach(List<OffsetFetchRequestGroup> groups) {
+    private static Collection<OffsetFetchRequestGroup> distinctGroups(List<OffsetFetchRequestGroup> groups) {
         Map<String, OffsetFetchRequestGroup> first = new LinkedHashMap<>();
         groups.forEach(group -> first.putIfAbsent(group.groupId(), group));
         return first.values();
@@ -64,44 +64,44 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
 
     private void fetch(
             RequestContext context,
-            AnswerBudget budget,
+            ResponseSizeBudget budget,
             OffsetFetchRequestGroup asked,
             Consumer<OffsetFetchResponseGroup> answer) {
-        if (!WriteRules.isGroupId(asked.groupId())) {
+        if (!GroupWriteValidator.isValidGroupId(asked.groupId())) {
             answer.accept(new OffsetFetchResponseGroup()
                     .setGroupId(asked.groupId())
                     .setErrorCode(ErrorCode.INVALID_GROUP_ID.code()));
             return;
         }
         boolean byId = context.apiVersion() >= TOPIC_ID_VERSION;
-        FetchedTopics topics = new FetchedTopics(image.get(), byId, asked.topics());
+        OffsetFetchTopics topics = new OffsetFetchTopics(image.get(), byId, asked.topics());
         coordinator.fetch(
                 topics.query(asked.groupId()),
                 context,
                 found -> answer.accept(
-                        topics.canName(found.offsets()) && budget.take(bytes(found))
+                        topics.knowsAllTopics(found.offsets()) && budget.tryReserve(bytes(found))
                                 ? group(asked, topics, found)
                                 : new OffsetFetchResponseGroup()
                                         .setGroupId(asked.groupId())
                                         .setErrorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())));
     }
 
-    private static long bytes(FetchedOffsets found) {
+    private static long bytes(OffsetFetchResult found) {
         return found.offsets().stream()
                 .mapToLong(offset -> OFFSET_BYTES + offset.metadata().length())
                 .sum();
     }
 
     private static OffsetFetchResponseGroup group(
-            OffsetFetchRequestGroup asked, FetchedTopics topics, FetchedOffsets found) {
+            OffsetFetchRequestGroup asked, OffsetFetchTopics topics, OffsetFetchResult found) {
         OffsetFetchResponseGroup group = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
         return found.error() == ErrorCode.NONE
-                ? group.setTopics(topics.answer(found.offsets()))
-                : group.setErrorCode(told(found.error()).code());
+                ? group.setTopics(topics.response(found.offsets()))
+                : group.setErrorCode(clientError(found.error()).code());
     }
 
     /** Java clients before 4.0 end by the one error, and look for the coordinator again by the other. */
-    private static ErrorCode told(ErrorCode error) {
+    private static ErrorCode clientError(ErrorCode error) {
         return error == ErrorCode.COORDINATOR_NOT_AVAILABLE ? ErrorCode.NOT_COORDINATOR : error;
     }
 
@@ -128,7 +128,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
                             .map(topic -> new OffsetFetchResponseTopic()
                                     .setName(topic.name())
                                     .setPartitions(topic.partitionIndexes().stream()
-                                            .map(index -> refused(index, error))
+                                            .map(index -> failedPartition(index, error))
                                             .toList()))
                             .toList());
         }
@@ -148,7 +148,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
                         .toList());
     }
 
-    private static OffsetFetchResponsePartition refused(int index, short error) {
+    private static OffsetFetchResponsePartition failedPartition(int index, short error) {
         return new OffsetFetchResponsePartition()
                 .setPartitionIndex(index)
                 .setCommittedOffset(-1)

@@ -2,11 +2,11 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.group.Bytes;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.MemberClaim;
-import io.rowlock.broker.group.SyncAnswer;
-import io.rowlock.broker.group.SyncCommand;
+import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.classic.SyncCommand;
+import io.rowlock.broker.group.classic.SyncResult;
+import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
@@ -29,8 +29,8 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
 
     @Override
     public void handle(RequestContext context, SyncGroupRequest request, Consumer<SyncGroupResponse> reply) {
-        Consumer<SyncAnswer> answer = decided -> reply.accept(response(decided));
-        Consumer<ErrorCode> refused = error -> answer.accept(SyncAnswer.refused(error));
+        Consumer<SyncResult> answer = decided -> reply.accept(response(decided));
+        Consumer<ErrorCode> refused = error -> answer.accept(SyncResult.failure(error));
         ErrorCode error = check(context.apiVersion(), request);
         if (error != ErrorCode.NONE) {
             refused.accept(error);
@@ -42,10 +42,10 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
                 false,
                 context,
                 (group, now) -> group.sync(command, now, answer),
-                refusal -> refused.accept(told(refusal)));
+                refusal -> refused.accept(clientError(refusal)));
     }
 
-    private static ErrorCode told(ErrorCode refusal) {
+    private static ErrorCode clientError(ErrorCode refusal) {
         return switch (refusal) {
             case GROUP_ID_NOT_FOUND -> ErrorCode.UNKNOWN_MEMBER_ID;
             // Java clients do not expect this one here and end; as with Apache Kafka they join again instead.
@@ -58,7 +58,7 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
         if (version >= PROTOCOL_VERSION && (request.protocolType() == null || request.protocolName() == null)) {
             return ErrorCode.INCONSISTENT_GROUP_PROTOCOL;
         }
-        return GroupTexts.check(request.groupId());
+        return GroupRequestStrings.check(request.groupId());
     }
 
     private static SyncCommand command(SyncGroupRequest request) {
@@ -73,7 +73,7 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
                 assignments);
     }
 
-    private static SyncGroupResponse response(SyncAnswer answer) {
+    private static SyncGroupResponse response(SyncResult answer) {
         return new SyncGroupResponse()
                 .setErrorCode(answer.error().code())
                 .setProtocolType(answer.protocolType())

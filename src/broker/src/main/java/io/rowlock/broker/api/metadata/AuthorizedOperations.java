@@ -7,7 +7,7 @@ package io.rowlock.broker.api.metadata;
 public final class AuthorizedOperations {
 
     /** Of a client that did not ask. */
-    public static final int NOT_ASKED = Integer.MIN_VALUE;
+    public static final int OMITTED = Integer.MIN_VALUE;
 
     private static final int READ = 3;
     private static final int WRITE = 4;

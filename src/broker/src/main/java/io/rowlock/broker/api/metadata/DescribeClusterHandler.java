@@ -2,9 +2,9 @@ package io.rowlock.broker.api.metadata;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeClusterRequest;
 import io.rowlock.protocol.message.DescribeClusterResponse;
@@ -45,7 +45,7 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
                 .setClusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.CLUSTER
-                                : AuthorizedOperations.NOT_ASKED));
+                                : AuthorizedOperations.OMITTED));
     }
 
     private static List<DescribeClusterBroker> brokers(MetadataImage now, String listener, boolean includeFenced) {

@@ -3,11 +3,11 @@ package io.rowlock.broker.api.metadata;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.metadata.ListenerView.PartitionState;
-import io.rowlock.broker.api.metadata.ListenerView.Wording;
+import io.rowlock.broker.api.metadata.ListenerView.VersionRules;
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest;
@@ -145,7 +145,7 @@ public final class DescribeTopicPartitionsHandler
         private List<DescribeTopicPartitionsResponsePartition> partitions(List<PartitionInfo> partitions) {
             List<DescribeTopicPartitionsResponsePartition> answers = new ArrayList<>(partitions.size());
             for (PartitionInfo partition : partitions) {
-                PartitionState state = view.state(partition, Wording.CURRENT);
+                PartitionState state = view.state(partition, VersionRules.CURRENT);
                 answers.add(new DescribeTopicPartitionsResponsePartition()
                         .setErrorCode(state.error().code())
                         .setPartitionIndex(partition.index())
@@ -153,7 +153,7 @@ public final class DescribeTopicPartitionsHandler
                         .setLeaderEpoch(partition.leaderEpoch())
                         .setReplicaNodes(state.replicas())
                         .setIsrNodes(state.inSyncReplicas())
-                        .setEligibleLeaderReplicas(partition.standby().replicas())
+                        .setEligibleLeaderReplicas(partition.elr().replicas())
                         .setLastKnownElr(List.of())
                         .setOfflineReplicas(state.offlineReplicas()));
             }

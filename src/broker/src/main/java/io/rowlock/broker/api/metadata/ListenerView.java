@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.metadata;
 
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,10 +31,10 @@ final class ListenerView {
             List<Integer> offlineReplicas) {}
 
     /** What clients of old versions cannot make sense of, and are told in other words. */
-    record Wording(boolean hidesUnreachableReplicas, boolean tellsOfMissingListeners) {
+    record VersionRules(boolean hidesUnreachableReplicas, boolean reportsMissingListeners) {
 
         /** As newer clients have it. */
-        static final Wording CURRENT = new Wording(false, true);
+        static final VersionRules CURRENT = new VersionRules(false, true);
     }
 
     private final MetadataImage image;
@@ -67,7 +67,7 @@ final class ListenerView {
         return reachable.isEmpty() ? -1 : reachable.get(0).node().id();
     }
 
-    PartitionState state(PartitionInfo partition, Wording wording) {
+    PartitionState state(PartitionInfo partition, VersionRules wording) {
         List<Integer> unreachable = unreachable(partition.replicas());
         List<Integer> offline = partition.offlineReplicas().isEmpty() ? unreachable : offline(partition, unreachable);
         List<Integer> replicas = partition.replicas();
@@ -90,9 +90,9 @@ final class ListenerView {
                 offline);
     }
 
-    private ErrorCode leaderError(int leader, Wording wording) {
+    private ErrorCode leaderError(int leader, VersionRules wording) {
         NodeInfo node = image.node(leader);
-        return node != null && node.isServing() && wording.tellsOfMissingListeners()
+        return node != null && node.isServing() && wording.reportsMissingListeners()
                 ? ErrorCode.LISTENER_NOT_FOUND
                 : ErrorCode.LEADER_NOT_AVAILABLE;
     }

@@ -3,9 +3,9 @@ package io.rowlock.broker.api.metadata;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.metadata.ListenerView.Reachable;
-import io.rowlock.broker.api.metadata.ListenerView.Wording;
+import io.rowlock.broker.api.metadata.ListenerView.VersionRules;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
-import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
@@ -42,14 +42,13 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
         }
         MetadataImage now = image.get();
         ListenerView view = new ListenerView(now, context.listener());
-        Wording wording = new Wording(context.apiVersion() == 0, context.apiVersion() >= MISSING_LISTENER_VERSION);
+        VersionRules wording =
+                new VersionRules(context.apiVersion() == 0, context.apiVersion() >= MISSING_LISTENER_VERSION);
         MetadataTopics topics = new MetadataTopics(
                 now,
                 view,
                 wording,
-                request.includeTopicAuthorizedOperations()
-                        ? AuthorizedOperations.TOPIC
-                        : AuthorizedOperations.NOT_ASKED);
+                request.includeTopicAuthorizedOperations() ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED);
         reply.accept(new MetadataResponse()
                 .setBrokers(brokers(view))
                 .setClusterId(now.clusterId())
@@ -58,7 +57,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
                 .setClusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.CLUSTER
-                                : AuthorizedOperations.NOT_ASKED));
+                                : AuthorizedOperations.OMITTED));
     }
 
     private List<MetadataResponseTopic> topics(

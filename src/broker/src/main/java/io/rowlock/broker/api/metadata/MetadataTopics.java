@@ -1,11 +1,11 @@
 package io.rowlock.broker.api.metadata;
 
 import io.rowlock.broker.api.metadata.ListenerView.PartitionState;
-import io.rowlock.broker.api.metadata.ListenerView.Wording;
+import io.rowlock.broker.api.metadata.ListenerView.VersionRules;
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
@@ -29,10 +29,10 @@ final class MetadataTopics {
 
     private final MetadataImage image;
     private final ListenerView view;
-    private final Wording wording;
+    private final VersionRules wording;
     private final int authorizedOperations;
 
-    MetadataTopics(MetadataImage image, ListenerView view, Wording wording, int authorizedOperations) {
+    MetadataTopics(MetadataImage image, ListenerView view, VersionRules wording, int authorizedOperations) {
         this.image = image;
         this.view = view;
         this.wording = wording;

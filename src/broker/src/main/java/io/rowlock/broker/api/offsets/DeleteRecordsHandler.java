@@ -3,12 +3,12 @@ package io.rowlock.broker.api.offsets;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.partition.Located;
-import io.rowlock.broker.partition.LogStarts;
+import io.rowlock.broker.partition.DeleteRecordsOutcome;
+import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
-import io.rowlock.broker.partition.StartOutcome;
+import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
@@ -36,10 +36,10 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     /** In Kafka the request's timeout limits only the wait for followers, so a timeout of 0 must leave time for the leader's disk. */
     private static final int DISK_WAIT_MIN_MS = 5_000;
 
-    private final Partitions partitions;
-    private final LogStarts starts;
+    private final ReplicaManager partitions;
+    private final LogStartOffsetManager starts;
 
-    public DeleteRecordsHandler(Partitions partitions, LogStarts starts) {
+    public DeleteRecordsHandler(ReplicaManager partitions, LogStartOffsetManager starts) {
         this.partitions = partitions;
         this.starts = starts;
     }
@@ -47,14 +47,14 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     @Override
     public void handle(RequestContext context, DeleteRecordsRequest request, Consumer<DeleteRecordsResponse> reply) {
         CompletableFuture<Void> followerTimeout = new CompletableFuture<>();
-        Map<String, Map<Integer, CompletableFuture<StartOutcome>>> answers = new LinkedHashMap<>();
+        Map<String, Map<Integer, CompletableFuture<DeleteRecordsOutcome>>> answers = new LinkedHashMap<>();
         offsets(request).forEach((topic, offsets) -> {
-            Map<Integer, CompletableFuture<StartOutcome>> ofTopic = new LinkedHashMap<>();
+            Map<Integer, CompletableFuture<DeleteRecordsOutcome>> ofTopic = new LinkedHashMap<>();
             offsets.forEach(
                     (partition, offset) -> ofTopic.put(partition, delete(topic, partition, offset, followerTimeout)));
             answers.put(topic, ofTopic);
         });
-        List<CompletableFuture<StartOutcome>> all = answers.values().stream()
+        List<CompletableFuture<DeleteRecordsOutcome>> all = answers.values().stream()
                 .flatMap(ofTopic -> ofTopic.values().stream())
                 .toList();
         CompletionStage<Void> done = CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
@@ -65,7 +65,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             Scheduler.Timer disk = context.scheduler()
                     .schedule(
                             Duration.ofMillis(Math.max(DISK_WAIT_MIN_MS, timeoutMs)),
-                            () -> all.forEach(each -> each.complete(StartOutcome.failed(ErrorCode.REQUEST_TIMED_OUT))));
+                            () -> all.forEach(
+                                    each -> each.complete(DeleteRecordsOutcome.failed(ErrorCode.REQUEST_TIMED_OUT))));
             done.thenRun(() -> {
                 followers.cancel();
                 disk.cancel();
@@ -84,20 +85,20 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         return offsets;
     }
 
-    private CompletableFuture<StartOutcome> delete(
+    private CompletableFuture<DeleteRecordsOutcome> delete(
             String topic, int index, long offset, CompletionStage<?> followerTimeout) {
-        Located located = partitions.find(topic, index);
+        PartitionLookup located = partitions.find(topic, index);
         Partition partition = located.partition();
         if (partition == null) {
-            return CompletableFuture.completedFuture(StartOutcome.failed(located.error()));
+            return CompletableFuture.completedFuture(DeleteRecordsOutcome.failed(located.error()));
         }
         PartitionView view = partition.view();
         ErrorCode refusal = refusal(topic, partition, view, offset);
         if (refusal != ErrorCode.NONE) {
-            return CompletableFuture.completedFuture(StartOutcome.failed(refusal));
+            return CompletableFuture.completedFuture(DeleteRecordsOutcome.failed(refusal));
         }
         long start = offset == HIGH_WATERMARK ? view.highWatermark() : offset;
-        return starts.deleteBefore(partition, view.leaderLog(), start, followerTimeout);
+        return starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout);
     }
 
     private static ErrorCode refusal(String topic, Partition partition, PartitionView view, long offset) {
@@ -107,19 +108,20 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         if (view.status() != PartitionView.Status.LEADING) {
             return view.status().error();
         }
-        if (!partition.settings().log().retention().byAgeAndSize()) {
+        if (!partition.settings().log().retention().deleteEnabled()) {
             return ErrorCode.POLICY_VIOLATION;
         }
         boolean known = offset == HIGH_WATERMARK || (offset >= 0 && offset <= view.highWatermark());
         return known ? ErrorCode.NONE : ErrorCode.OFFSET_OUT_OF_RANGE;
     }
 
-    private static DeleteRecordsResponse response(Map<String, Map<Integer, CompletableFuture<StartOutcome>>> answers) {
+    private static DeleteRecordsResponse response(
+            Map<String, Map<Integer, CompletableFuture<DeleteRecordsOutcome>>> answers) {
         List<DeleteRecordsTopicResult> topics = new ArrayList<>(answers.size());
         answers.forEach((name, ofTopic) -> {
             List<DeleteRecordsPartitionResult> results = new ArrayList<>(ofTopic.size());
             ofTopic.forEach((index, future) -> {
-                StartOutcome answer = future.join();
+                DeleteRecordsOutcome answer = future.join();
                 results.add(new DeleteRecordsPartitionResult()
                         .setPartitionIndex(index)
                         .setErrorCode(answer.error().code())

@@ -2,11 +2,11 @@ package io.rowlock.broker.api.offsets;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.offsets.OffsetQuery.Answer;
-import io.rowlock.broker.partition.Located;
+import io.rowlock.broker.api.offsets.OffsetSpecKind.Result;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
+import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ListOffsetsRequest;
 import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
@@ -33,11 +33,11 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
     /** Since this version clients know the error that says so (KIP-207). */
     private static final int OFFSET_NOT_AVAILABLE_VERSION = 5;
 
-    private final Partitions partitions;
+    private final ReplicaManager partitions;
     private final Executor readers;
 
     /** @param readers runs lookups that read records, which block */
-    public ListOffsetsHandler(Partitions partitions, Executor readers) {
+    public ListOffsetsHandler(ReplicaManager partitions, Executor readers) {
         this.partitions = partitions;
         this.readers = readers;
     }
@@ -47,7 +47,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         Runnable answer = () -> reply.accept(answer(context.apiVersion(), request));
         boolean blocks = request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(asked -> OffsetQuery.of(asked.timestamp()).readsRecords());
+                .anyMatch(asked -> OffsetSpecKind.of(asked.timestamp()).readsRecords());
         if (blocks) {
             readers.execute(answer);
         } else {
@@ -58,12 +58,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
     private ListOffsetsResponse answer(int version, ListOffsetsRequest request) {
         boolean readCommitted = request.isolationLevel() == READ_COMMITTED;
         List<ListOffsetsTopicResponse> topics = new ArrayList<>(request.topics().size());
-        askedOnce(request).forEach((name, partitions) -> {
+        uniquePartitions(request).forEach((name, partitions) -> {
             List<ListOffsetsPartitionResponse> answers = new ArrayList<>(partitions.size());
             partitions.forEach((index, asked) -> {
-                Answer answer = asked.isPresent()
+                Result answer = asked.isPresent()
                         ? answer(version, name, asked.get(), readCommitted)
-                        : Answer.failed(ErrorCode.INVALID_REQUEST);
+                        : Result.failed(ErrorCode.INVALID_REQUEST);
                 answers.add(new ListOffsetsPartitionResponse()
                         .setPartitionIndex(index)
                         .setErrorCode(answer.error().code())
@@ -77,7 +77,8 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
     }
 
     /** What is asked, by topic and partition; nothing where a partition is asked for more than once, which Kafka refuses. */
-    private static Map<String, Map<Integer, Optional<ListOffsetsPartition>>> askedOnce(ListOffsetsRequest request) {
+    private static Map<String, Map<Integer, Optional<ListOffsetsPartition>>> uniquePartitions(
+            ListOffsetsRequest request) {
         Map<String, Map<Integer, Optional<ListOffsetsPartition>>> once = new LinkedHashMap<>();
         for (ListOffsetsTopic topic : request.topics()) {
             for (ListOffsetsPartition asked : topic.partitions()) {
@@ -88,34 +89,34 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         return once;
     }
 
-    private Answer answer(int version, String topic, ListOffsetsPartition asked, boolean readCommitted) {
-        OffsetQuery query = OffsetQuery.of(asked.timestamp());
+    private Result answer(int version, String topic, ListOffsetsPartition asked, boolean readCommitted) {
+        OffsetSpecKind query = OffsetSpecKind.of(asked.timestamp());
         if (!query.isKnown(asked.timestamp(), version)) {
-            return Answer.failed(ErrorCode.UNSUPPORTED_VERSION);
+            return Result.failed(ErrorCode.UNSUPPORTED_VERSION);
         }
-        Located located = partitions.find(topic, asked.partitionIndex());
+        PartitionLookup located = partitions.find(topic, asked.partitionIndex());
         Partition partition = located.partition();
         if (partition == null) {
-            return Answer.failed(located.error());
+            return Result.failed(located.error());
         }
         PartitionView view = partition.view();
         ErrorCode error = view.checkLeader(asked.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            return Answer.failed(error);
+            return Result.failed(error);
         }
         try {
-            Answer answer = query.ask(view, asked.timestamp(), readCommitted);
+            Result answer = query.lookUp(view, asked.timestamp(), readCommitted);
             boolean unknownToClient =
                     answer.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
-            return unknownToClient ? Answer.failed(ErrorCode.LEADER_NOT_AVAILABLE) : answer;
+            return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : answer;
         } catch (IOException | RuntimeException e) {
             ErrorCode now = partition.view().checkLeader(asked.currentLeaderEpoch());
             if (now != ErrorCode.NONE) {
                 // Its files were taken away under the reader.
-                return Answer.failed(now);
+                return Result.failed(now);
             }
             LOG.log(System.Logger.Level.ERROR, "Cannot look up an offset of " + partition, e);
-            return Answer.failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            return Result.failed(ErrorCode.KAFKA_STORAGE_ERROR);
         }
     }
 }

@@ -35,7 +35,7 @@ final class PendingProduce {
         return response;
     }
 
-    /** One more outcome will come, by {@link #complete} or {@link #refused}. */
+    /** One more outcome will come, by {@link #complete} or {@link #onRejected}. */
     void expectOutcome() {
         missing.incrementAndGet();
     }
@@ -62,12 +62,12 @@ final class PendingProduce {
         countDown();
     }
 
-    /** What was expected is refused, by {@link #refuse}, before any owner saw it. */
-    void refused() {
+    /** What was expected is refused, by {@link #setError}, before any owner saw it. */
+    void onRejected() {
         countDown();
     }
 
-    static void refuse(PartitionProduceResponse answer, Invalid invalid) {
+    static void setError(PartitionProduceResponse answer, Invalid invalid) {
         answer.setErrorCode(invalid.error().code())
                 .setErrorMessage(invalid.message())
                 .setBaseOffset(-1)

@@ -5,11 +5,11 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.partition.AppendOutcome;
-import io.rowlock.broker.partition.Located;
-import io.rowlock.broker.partition.LogSnapshot;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionAppend;
-import io.rowlock.broker.partition.Partitions;
+import io.rowlock.broker.partition.PartitionLookup;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
@@ -43,16 +43,16 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     /** By this name Kafka lets a client write to internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
 
-    private final Partitions partitions;
+    private final ReplicaManager partitions;
     private final Clock clock;
-    private final BatchOpener opener;
+    private final BatchValidationPool validationPool;
     private final boolean decompressAll;
 
     /** @param decompressAll {@code record.validation=full}: whether every compressed batch is decompressed, as in Kafka */
-    public ProduceHandler(Partitions partitions, Clock clock, BatchOpener opener, boolean decompressAll) {
+    public ProduceHandler(ReplicaManager partitions, Clock clock, BatchValidationPool opener, boolean decompressAll) {
         this.partitions = partitions;
         this.clock = clock;
-        this.opener = opener;
+        this.validationPool = opener;
         this.decompressAll = decompressAll;
     }
 
@@ -105,7 +105,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             PartitionProduceData data,
             PartitionProduceResponse answer,
             PendingProduce pending) {
-        Located located = context.apiVersion() < TOPIC_ID_VERSION
+        PartitionLookup located = context.apiVersion() < TOPIC_ID_VERSION
                 ? partitions.find(topic.name(), data.index())
                 : partitions.find(topic.topicId(), "", data.index());
         ErrorCode error = located.checkLeader(-1);
@@ -117,29 +117,30 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         if (TopicNames.isInternal(partition.key().topic()) && !ADMIN_CLIENT.equals(context.clientId())) {
             String message =
                     "Cannot append to internal topic " + partition.key().topic();
-            PendingProduce.refuse(answer, new Invalid(ErrorCode.INVALID_TOPIC_EXCEPTION, message, List.of()));
+            PendingProduce.setError(answer, new Invalid(ErrorCode.INVALID_TOPIC_EXCEPTION, message, List.of()));
             return;
         }
         if (!(data.records() instanceof BufferRecords produced)) {
-            PendingProduce.refuse(answer, new Invalid(ErrorCode.INVALID_RECORD, "there is no record batch", List.of()));
+            PendingProduce.setError(
+                    answer, new Invalid(ErrorCode.INVALID_RECORD, "there is no record batch", List.of()));
             return;
         }
         ByteBuf records = produced.buffer();
         RecordBatchValidator validator = partition.settings().validator();
-        Invalid invalid = validator.frameRefusal(records);
+        Invalid invalid = validator.validateFrame(records);
         if (invalid != null) {
-            PendingProduce.refuse(answer, invalid);
+            PendingProduce.setError(answer, invalid);
             return;
         }
         RecordBatch batch = new RecordBatch(records);
         invalid = check(context.apiVersion(), validator, batch);
         if (invalid != null) {
-            refuseAppend(partition, answer, invalid);
+            rejectAppend(partition, answer, invalid);
             return;
         }
-        ProduceLane lane = context.attachment(ProduceLane.class, ProduceLane::new);
+        AppendOrderQueue lane = context.attachment(AppendOrderQueue.class, AppendOrderQueue::new);
         if (!partition.settings().records().acceptInPlace(batch, clock.wallMillis(), decompressAll)) {
-            open(
+            validateAndAppend(
                     context,
                     partition,
                     records,
@@ -158,46 +159,46 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             pending.add(append);
         } else {
             pending.expectOutcome();
-            lane.enter().settle(append, context);
+            lane.reserve().complete(append, context);
         }
     }
 
     /** Has a batch looked into elsewhere, and appended when those before it on this connection are. */
-    private void open(
+    private void validateAndAppend(
             RequestContext context,
             Partition partition,
             ByteBuf records,
-            ProduceLane lane,
+            AppendOrderQueue lane,
             PendingProduce pending,
             PartitionProduceResponse answer,
             BiFunction<ByteBuf, Consumer<AppendOutcome>, PartitionAppend> append) {
         pending.expectOutcome();
-        ProduceLane.Place place = lane.enter();
+        AppendOrderQueue.Entry place = lane.reserve();
         records.retain();
-        opener.open(
+        validationPool.validate(
                 partition.settings().records(),
                 records,
                 opened -> context.execute(() -> {
                     if (opened.result() instanceof Invalid invalid) {
                         records.release();
-                        place.settle(null, context);
-                        refuseAppend(partition, answer, invalid);
-                        pending.refused();
+                        place.complete(null, context);
+                        rejectAppend(partition, answer, invalid);
+                        pending.onRejected();
                     } else if (opened.result() instanceof Rewritten rewritten) {
                         records.release();
                         PartitionAppend anew =
                                 append.apply(rewritten.batch(), outcome -> pending.complete(answer, outcome));
-                        anew.whenLetGo(() -> opener.giveBack(opened.heldBytes()));
-                        place.settle(anew, context);
+                        anew.onRecordsReleased(() -> validationPool.release(opened.heldBytes()));
+                        place.complete(anew, context);
                     } else {
-                        place.settle(append.apply(records, outcome -> pending.complete(answer, outcome)), context);
+                        place.complete(append.apply(records, outcome -> pending.complete(answer, outcome)), context);
                     }
                 }));
     }
 
     /** Where the batch's content is at fault, Kafka tells where the log begins, as if it had been appended. */
-    private static void refuseAppend(Partition partition, PartitionProduceResponse answer, Invalid invalid) {
-        PendingProduce.refuse(answer, invalid);
+    private static void rejectAppend(Partition partition, PartitionProduceResponse answer, Invalid invalid) {
+        PendingProduce.setError(answer, invalid);
         LogSnapshot log = partition.view().snapshot();
         boolean contentAtFault =
                 invalid.error() == ErrorCode.INVALID_RECORD || invalid.error() == ErrorCode.INVALID_TIMESTAMP;
@@ -211,7 +212,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             return new Invalid(
                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs Produce version " + ZSTD_VERSION + " or later");
         }
-        Invalid invalid = validator.headerRefusal(batch);
+        Invalid invalid = validator.validateHeader(batch);
         if (invalid == null && batch.isTransactional()) {
             return new Invalid(ErrorCode.INVALID_TXN_STATE, "transactions are not served");
         }

@@ -3,9 +3,9 @@ package io.rowlock.broker.api.replicas;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.Deadline;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsResponse;
@@ -47,11 +47,11 @@ public final class AlterPartitionReassignmentsHandler
             Consumer<AlterPartitionReassignmentsResponse> reply) {
         boolean anyFactor = context.apiVersion() < REPLICATION_FACTOR_VERSION || request.allowReplicationFactorChange();
         ReassignmentPlan plan = new ReassignmentPlan(image.get(), request.topics(), anyFactor);
-        if (plan.wanted().isEmpty()) {
+        if (plan.reassignments().isEmpty()) {
             reply.accept(response(anyFactor, plan.answer(Map.of())));
             return;
         }
-        CompletionStage<List<ReassignableTopicResponse>> done = store.reassign(plan.wanted())
+        CompletionStage<List<ReassignableTopicResponse>> done = store.reassign(plan.reassignments())
                 .thenCompose(
                         result -> served.apply(result.version()).thenApply(known -> plan.answer(result.outcomes())));
         Deadline.limit(

@@ -2,11 +2,11 @@ package io.rowlock.broker.api.replicas;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.partition.DirectoryContents;
-import io.rowlock.broker.partition.Located;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.reporting.DirectoryContents;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterReplicaLogDirsRequest;
 import io.rowlock.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
@@ -27,10 +27,10 @@ import java.util.function.Consumer;
 public final class AlterReplicaLogDirsHandler
         implements ApiHandler<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> {
 
-    private final Partitions partitions;
+    private final ReplicaManager partitions;
     private final DirectoryContents contents;
 
-    public AlterReplicaLogDirsHandler(Partitions partitions, DirectoryContents contents) {
+    public AlterReplicaLogDirsHandler(ReplicaManager partitions, DirectoryContents contents) {
         this.partitions = partitions;
         this.contents = contents;
     }
@@ -53,7 +53,7 @@ public final class AlterReplicaLogDirsHandler
     }
 
     private ErrorCode replica(String topic, int index) {
-        Located located = partitions.find(topic, index);
+        PartitionLookup located = partitions.find(topic, index);
         Partition partition = located.partition();
         ErrorCode error = located.error();
         if (partition != null) {

@@ -2,9 +2,9 @@ package io.rowlock.broker.api.replicas;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.partition.DirectoryContents;
-import io.rowlock.broker.partition.DirectoryContents.Replica;
-import io.rowlock.broker.partition.PartitionKey;
+import io.rowlock.broker.partition.reporting.DirectoryContents;
+import io.rowlock.broker.partition.reporting.DirectoryContents.Replica;
+import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeLogDirsRequest;
 import io.rowlock.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;

@@ -3,12 +3,12 @@ package io.rowlock.broker.api.replicas;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.partition.Located;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.Partitions;
-import io.rowlock.log.ActiveProducer;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeProducersRequest;
 import io.rowlock.protocol.message.DescribeProducersRequest.TopicRequest;
@@ -34,11 +34,11 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     public static final int PRODUCERS_MAX = 100_000;
 
     private final Supplier<MetadataImage> image;
-    private final Partitions partitions;
+    private final ReplicaManager partitions;
     private final int producersMax;
 
     /** @param producersMax with so many producers an answer takes in no more partitions */
-    public DescribeProducersHandler(Supplier<MetadataImage> image, Partitions partitions, int producersMax) {
+    public DescribeProducersHandler(Supplier<MetadataImage> image, ReplicaManager partitions, int producersMax) {
         this.image = image;
         this.partitions = partitions;
         this.producersMax = producersMax;
@@ -47,11 +47,11 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     @Override
     public void handle(
             RequestContext context, DescribeProducersRequest request, Consumer<DescribeProducersResponse> reply) {
-        Reasons reasons = new Reasons();
+        ErrorMessageBudget reasons = new ErrorMessageBudget();
         List<TopicResponse> topics = new ArrayList<>(request.topics().size());
         List<Pending> pending = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
-            Refusal refusal = refusal(topic.name());
+            TopicError refusal = refusal(topic.name());
             String message = refusal == null ? null : refusal.message();
             List<PartitionResponse> responses =
                     new ArrayList<>(topic.partitionIndexes().size());
@@ -61,7 +61,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                 if (refusal == null) {
                     pending.add(new Pending(topic.name(), response));
                 } else {
-                    response.setErrorCode(refusal.error().code()).setErrorMessage(reasons.of(message));
+                    response.setErrorCode(refusal.error().code()).setErrorMessage(reasons.admit(message));
                 }
             }
             topics.add(new TopicResponse().setName(topic.name()).setPartitions(responses));
@@ -69,13 +69,13 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         describe(context, pending.iterator(), 0, () -> reply.accept(new DescribeProducersResponse().setTopics(topics)));
     }
 
-    private @Nullable Refusal refusal(String topic) {
+    private @Nullable TopicError refusal(String topic) {
         String problem = TopicNames.problem(topic);
         if (problem != null) {
-            return new Refusal(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+            return new TopicError(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
         }
         ErrorCode unknown = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-        return image.get().topic(topic) == null ? new Refusal(unknown, unknown.defaultMessage()) : null;
+        return image.get().topic(topic) == null ? new TopicError(unknown, unknown.defaultMessage()) : null;
     }
 
     /** One partition after the other, so that no more is gathered than goes into the answer. */
@@ -99,7 +99,8 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     }
 
     private @Nullable Partition open(Pending asked) {
-        Located located = partitions.find(asked.topic(), asked.response().partitionIndex());
+        PartitionLookup located =
+                partitions.find(asked.topic(), asked.response().partitionIndex());
         if (located.partition() == null) {
             asked.response().setErrorCode(located.error().code());
         }
@@ -134,5 +135,5 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     /** A partition that is yet to be described, and where its answer goes. */
     private record Pending(String topic, PartitionResponse response) {}
 
-    private record Refusal(ErrorCode error, String message) {}
+    private record TopicError(ErrorCode error, String message) {}
 }

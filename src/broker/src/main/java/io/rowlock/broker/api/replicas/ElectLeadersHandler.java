@@ -3,11 +3,11 @@ package io.rowlock.broker.api.replicas;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.Deadline;
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataUnavailableException;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ElectLeadersRequest;
 import io.rowlock.protocol.message.ElectLeadersRequest.TopicPartitions;
@@ -56,14 +56,14 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
         }
         ElectionType type = code == PREFERRED ? ElectionType.PREFERRED : ElectionType.UNCLEAN;
         ElectionPlan plan = ElectionPlan.of(type, image.get(), asked);
-        if (plan.wanted().isEmpty()) {
-            reply.accept(plan.answer(Map.of()));
+        if (plan.partitionsToElect().isEmpty()) {
+            reply.accept(plan.response(Map.of()));
             return;
         }
         Deadline.limit(
-                        store.elect(type, plan.wanted())
+                        store.elect(type, plan.partitionsToElect())
                                 .handle((outcomes, failure) ->
-                                        failure == null ? plan.answer(outcomes) : failed(failure, asked)),
+                                        failure == null ? plan.response(outcomes) : failed(failure, asked)),
                         context.scheduler(),
                         Deadline.ofMillis(request.timeoutMs()),
                         () -> failed(
@@ -85,7 +85,7 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
 
     /** For the request as a whole, and for each partition that it names: version 0 has no error of the whole. */
     private static ElectLeadersResponse failed(ErrorCode error, String message, @Nullable List<TopicPartitions> asked) {
-        Reasons reasons = new Reasons();
+        ErrorMessageBudget reasons = new ErrorMessageBudget();
         List<ReplicaElectionResult> results = new ArrayList<>();
         for (TopicPartitions topic : asked == null ? List.<TopicPartitions>of() : asked) {
             results.add(new ReplicaElectionResult()
@@ -94,7 +94,7 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
                             .map(index -> new PartitionResult()
                                     .setPartitionId(index)
                                     .setErrorCode(error.code())
-                                    .setErrorMessage(reasons.of(message)))
+                                    .setErrorMessage(reasons.admit(message)))
                             .toList()));
         }
         return new ElectLeadersResponse().setErrorCode(error.code()).setReplicaElectionResults(results);

@@ -1,11 +1,11 @@
 package io.rowlock.broker.api.replicas;
 
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.rowlock.protocol.message.ElectLeadersResponse;
@@ -28,20 +28,20 @@ final class ElectionPlan {
      * One partition of the answer.
      *
      * @param id null where there is no such partition
-     * @param refusal what is known without an election; null where it is not
+     * @param error what is known without an election; null where it is not
      */
     private record Entry(
             int index,
             @Nullable PartitionId id,
-            @Nullable ErrorCode refusal,
+            @Nullable ErrorCode error,
             @Nullable String message) {}
 
     private record Topic(String name, List<Entry> entries) {}
 
     private final boolean named;
     private final List<Topic> topics = new ArrayList<>();
-    private final Set<PartitionId> wanted = new HashSet<>();
-    private final Reasons reasons = new Reasons();
+    private final Set<PartitionId> partitionsToElect = new HashSet<>();
+    private final ErrorMessageBudget reasons = new ErrorMessageBudget();
 
     private ElectionPlan(boolean named) {
         this.named = named;
@@ -51,7 +51,7 @@ final class ElectionPlan {
     static ElectionPlan of(ElectionType type, MetadataImage now, @Nullable List<TopicPartitions> asked) {
         ElectionPlan plan = new ElectionPlan(asked != null);
         if (asked == null) {
-            now.topics().forEach(topic -> plan.addLacking(type, topic));
+            now.topics().forEach(topic -> plan.addPartitionsNeedingElection(type, topic));
         } else {
             asked.forEach(topic -> plan.add(type, now, topic));
         }
@@ -59,7 +59,7 @@ final class ElectionPlan {
     }
 
     /** Every topic, but only those partitions of it that lack the leader: as Kafka answers when none are named. */
-    private void addLacking(ElectionType type, TopicInfo topic) {
+    private void addPartitionsNeedingElection(ElectionType type, TopicInfo topic) {
         List<Entry> entries = new ArrayList<>();
         for (PartitionInfo partition : topic.partitions()) {
             if (isNeeded(type, partition)) {
@@ -82,7 +82,7 @@ final class ElectionPlan {
                 entries.add(toElect(topic, topic.partitions().get(index)));
             } else {
                 ErrorCode notNeeded = ErrorCode.ELECTION_NOT_NEEDED;
-                entries.add(new Entry(index, null, notNeeded, reasons.of(notNeeded.defaultMessage())));
+                entries.add(new Entry(index, null, notNeeded, reasons.admit(notNeeded.defaultMessage())));
             }
         }
         topics.add(new Topic(name, entries));
@@ -95,22 +95,22 @@ final class ElectionPlan {
     }
 
     private Entry unknown(int index, String message) {
-        return new Entry(index, null, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, reasons.of(message));
+        return new Entry(index, null, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, reasons.admit(message));
     }
 
     private Entry toElect(TopicInfo topic, PartitionInfo partition) {
         PartitionId id = new PartitionId(topic.id(), partition.index());
-        wanted.add(id);
+        partitionsToElect.add(id);
         return new Entry(partition.index(), id, null, null);
     }
 
     /** The partitions to elect leaders for. */
-    Set<PartitionId> wanted() {
-        return wanted;
+    Set<PartitionId> partitionsToElect() {
+        return partitionsToElect;
     }
 
     /** @param outcomes for all that is wanted */
-    ElectLeadersResponse answer(Map<PartitionId, ElectionOutcome> outcomes) {
+    ElectLeadersResponse response(Map<PartitionId, ElectionOutcome> outcomes) {
         List<ReplicaElectionResult> results = new ArrayList<>(topics.size());
         for (Topic topic : topics) {
             List<PartitionResult> partitions = new ArrayList<>(topic.entries().size());
@@ -123,12 +123,12 @@ final class ElectionPlan {
     }
 
     private void add(List<PartitionResult> partitions, Entry entry, Map<PartitionId, ElectionOutcome> outcomes) {
-        ErrorCode error = entry.refusal();
+        ErrorCode error = entry.error();
         String message = entry.message();
         PartitionId id = entry.id();
         if (error == null && id != null) {
             error = ElectLeadersHandler.error(outcomes.getOrDefault(id, ElectionOutcome.UNKNOWN_PARTITION));
-            message = error == ErrorCode.NONE ? null : reasons.of(error.defaultMessage());
+            message = error == ErrorCode.NONE ? null : reasons.admit(error.defaultMessage());
         }
         // Somebody else may have elected the leader meanwhile: one who named nothing hears of what was lacking only.
         if (error != null && (named || error != ErrorCode.ELECTION_NOT_NEEDED)) {

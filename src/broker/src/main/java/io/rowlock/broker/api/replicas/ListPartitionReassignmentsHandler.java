@@ -2,9 +2,9 @@ package io.rowlock.broker.api.replicas;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.message.ListPartitionReassignmentsRequest;
 import io.rowlock.protocol.message.ListPartitionReassignmentsRequest.ListPartitionReassignmentsTopics;
 import io.rowlock.protocol.message.ListPartitionReassignmentsResponse;
@@ -66,7 +66,7 @@ public final class ListPartitionReassignmentsHandler
 
     private static void add(List<OngoingTopicReassignment> found, TopicInfo topic, List<PartitionInfo> partitions) {
         List<OngoingPartitionReassignment> moving = partitions.stream()
-                .filter(PartitionInfo::isMoving)
+                .filter(PartitionInfo::isReassigning)
                 .map(partition -> new OngoingPartitionReassignment()
                         .setPartitionIndex(partition.index())
                         .setReplicas(partition.replicas())

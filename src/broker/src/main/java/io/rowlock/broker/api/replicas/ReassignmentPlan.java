@@ -1,12 +1,12 @@
 package io.rowlock.broker.api.replicas;
 
 import io.rowlock.broker.api.topics.Placement;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentOutcome;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentOutcome;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReassignmentPlan {
 
-    private record Refusal(ErrorCode error, @Nullable String message) {}
+    private record PartitionError(ErrorCode error, @Nullable String message) {}
 
     /**
      * One partition of the answer.
@@ -36,7 +36,7 @@ final class ReassignmentPlan {
             ReassignablePartition asked,
             @Nullable PartitionId id,
             int replicasBefore,
-            @Nullable Refusal refusal,
+            @Nullable PartitionError refusal,
             @Nullable ReassignmentOutcome predicted) {}
 
     private record Topic(String name, List<Entry> entries) {}
@@ -46,7 +46,7 @@ final class ReassignmentPlan {
     /** As in Kafka, each entry for a partition is checked against the state before the request, and the last valid one applies. */
     private final Map<PartitionId, Entry> applied = new LinkedHashMap<>();
 
-    private final Reasons reasons = new Reasons();
+    private final ErrorMessageBudget reasons = new ErrorMessageBudget();
 
     /** Decides on everything that needs no look at the store. */
     ReassignmentPlan(MetadataImage now, List<ReassignableTopic> asked, boolean factorMayChange) {
@@ -70,7 +70,7 @@ final class ReassignmentPlan {
         List<Integer> replicas = asked.replicas();
         String problem = replicas == null ? null : Placement.problem(now, replicas);
         if (problem != null) {
-            return new Entry(asked, null, 0, new Refusal(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem), null);
+            return new Entry(asked, null, 0, new PartitionError(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem), null);
         }
         PartitionId id = new PartitionId(topic.id(), index);
         PartitionInfo partition = topic.partitions().get(index);
@@ -82,19 +82,19 @@ final class ReassignmentPlan {
 
     private ReassignmentOutcome predict(@Nullable List<Integer> replicas, PartitionInfo partition) {
         if (replicas == null) {
-            return partition.isMoving() ? ReassignmentOutcome.ACCEPTED : ReassignmentOutcome.NONE_UNDER_WAY;
+            return partition.isReassigning() ? ReassignmentOutcome.ACCEPTED : ReassignmentOutcome.NOT_IN_PROGRESS;
         }
         return factorMayChange || replicas.size() == partition.targetReplicas().size()
                 ? ReassignmentOutcome.ACCEPTED
-                : ReassignmentOutcome.FACTOR_CHANGES;
+                : ReassignmentOutcome.REPLICATION_FACTOR_CHANGED;
     }
 
     private static Entry unknown(ReassignablePartition asked, String message) {
-        return new Entry(asked, null, 0, new Refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message), null);
+        return new Entry(asked, null, 0, new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message), null);
     }
 
     /** What to ask the store for. */
-    Map<PartitionId, Reassignment> wanted() {
+    Map<PartitionId, Reassignment> reassignments() {
         Map<PartitionId, Reassignment> wanted = new LinkedHashMap<>();
         applied.forEach(
                 (id, entry) -> wanted.put(id, new Reassignment(entry.asked().replicas(), factorMayChange)));
@@ -104,7 +104,7 @@ final class ReassignmentPlan {
     /** @param outcomes for all that is wanted */
     List<ReassignableTopicResponse> answer(Map<PartitionId, ReassignmentOutcome> outcomes) {
         return answers(entry -> {
-            Refusal known = entry.refusal();
+            PartitionError known = entry.refusal();
             if (known != null) {
                 return known;
             }
@@ -115,13 +115,13 @@ final class ReassignmentPlan {
     /** Nobody knows what became of what is wanted. */
     List<ReassignableTopicResponse> failed(ErrorCode error, String message) {
         return answers(entry -> {
-            Refusal known = entry.refusal();
-            return known != null ? known : new Refusal(error, message);
+            PartitionError known = entry.refusal();
+            return known != null ? known : new PartitionError(error, message);
         });
     }
 
     private interface Verdict {
-        Refusal of(Entry entry);
+        PartitionError of(Entry entry);
     }
 
     private List<ReassignableTopicResponse> answers(Verdict verdict) {
@@ -134,32 +134,33 @@ final class ReassignmentPlan {
                 .toList();
     }
 
-    private ReassignablePartitionResponse answer(Entry entry, Refusal verdict) {
+    private ReassignablePartitionResponse answer(Entry entry, PartitionError verdict) {
         return new ReassignablePartitionResponse()
                 .setPartitionIndex(entry.asked().partitionIndex())
                 .setErrorCode(verdict.error().code())
-                .setErrorMessage(reasons.of(verdict.message()));
+                .setErrorMessage(reasons.admit(verdict.message()));
     }
 
-    private static Refusal refusal(Entry entry, @Nullable ReassignmentOutcome outcome) {
+    private static PartitionError refusal(Entry entry, @Nullable ReassignmentOutcome outcome) {
         if (outcome == null) {
             throw new IllegalStateException("the store said nothing of " + entry.id());
         }
         List<Integer> replicas = entry.asked().replicas();
         return switch (outcome) {
-            case ACCEPTED -> new Refusal(ErrorCode.NONE, null);
-            case NONE_UNDER_WAY -> new Refusal(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, null);
-            case FACTOR_CHANGES ->
-                new Refusal(
+            case ACCEPTED -> new PartitionError(ErrorCode.NONE, null);
+            case NOT_IN_PROGRESS -> new PartitionError(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, null);
+            case REPLICATION_FACTOR_CHANGED ->
+                new PartitionError(
                         ErrorCode.INVALID_REPLICATION_FACTOR,
                         "The replication factor is changed from " + entry.replicasBefore() + " to "
                                 + (replicas == null ? 0 : replicas.size()));
-            case NO_WAY_BACK ->
-                new Refusal(
+            case CANNOT_CANCEL ->
+                new PartitionError(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "It cannot be cancelled, because none of the former replicas that could lead is in sync: start one of"
                                 + " them, or have the partition moved elsewhere.");
-            case UNKNOWN_PARTITION -> new Refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "It was deleted meanwhile.");
+            case UNKNOWN_PARTITION ->
+                new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "It was deleted meanwhile.");
         };
     }
 }

@@ -2,9 +2,9 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.topics.TopicCreator.Outcome;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class AutoTopicCreation {
 
     /** Topics being created at once; what comes on top is created when its client asks again. */
-    static final int UNDER_WAY_MAX = 5_000;
+    static final int IN_FLIGHT_MAX = 5_000;
 
     /** The share of one request, so that a client that names many topics leaves room for other clients. */
     static final int PER_REQUEST_MAX = 1_000;
@@ -34,7 +34,7 @@ public final class AutoTopicCreation {
     private final BrokerSettings settings;
     private final TopicCreator creator;
     private final RandomSource random;
-    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
     public AutoTopicCreation(BrokerSettings settings, TopicCreator creator, RandomSource random) {
         this.settings = settings;
@@ -56,32 +56,32 @@ public final class AutoTopicCreation {
     public Map<String, ErrorCode> request(Collection<String> names, MetadataImage image) {
         Map<String, ErrorCode> errors = new HashMap<>();
         List<NewTopic> wanted = new ArrayList<>();
-        if (underWay.size() >= UNDER_WAY_MAX) {
+        if (inFlight.size() >= IN_FLIGHT_MAX) {
             // What exists may wait long to be served, for a disk perhaps; it needs no protection from a second
             // creation.
-            underWay.removeIf(name -> image.topic(name) != null);
+            inFlight.removeIf(name -> image.topic(name) != null);
         }
         TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat, creator.ignoresCase());
-        long room = PER_REQUEST_MAX - names.stream().filter(underWay::contains).count();
+        long room = PER_REQUEST_MAX - names.stream().filter(inFlight::contains).count();
         for (String name : names) {
             errors.put(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
             // Kafka's own topics are not for clients to bring about: nothing here would fill them.
-            if (TopicNames.isInternal(name) || name.equals(TopicNames.CLUSTER_METADATA) || underWay.contains(name)) {
+            if (TopicNames.isInternal(name) || name.equals(TopicNames.CLUSTER_METADATA) || inFlight.contains(name)) {
                 continue;
             }
             TopicDecision decision = planner.plan(name);
-            if (decision instanceof Refuse refuse) {
+            if (decision instanceof Reject refuse) {
                 errors.put(name, refuse.error());
             } else if (decision instanceof Create create
                     && wanted.size() < room
-                    && underWay.size() < UNDER_WAY_MAX
-                    && underWay.add(name)) {
+                    && inFlight.size() < IN_FLIGHT_MAX
+                    && inFlight.add(name)) {
                 wanted.add(create.topic());
             }
         }
-        if (creator.hasNoRoom()) {
+        if (creator.isDiskFull()) {
             // Clients ask again and again: the disk's shortage is told once, not each time.
-            wanted.forEach(topic -> underWay.remove(topic.name()));
+            wanted.forEach(topic -> inFlight.remove(topic.name()));
         } else if (!wanted.isEmpty()) {
             create(wanted);
         }
@@ -90,7 +90,7 @@ public final class AutoTopicCreation {
 
     private void create(List<NewTopic> topics) {
         creator.create(topics).whenComplete((outcomes, failure) -> {
-            topics.forEach(topic -> underWay.remove(topic.name()));
+            topics.forEach(topic -> inFlight.remove(topic.name()));
             report(topics, outcomes, failure);
         });
     }
@@ -100,14 +100,14 @@ public final class AutoTopicCreation {
             String name = topics.get(i).name();
             if (outcomes == null || failure != null) {
                 LOG.log(System.Logger.Level.WARNING, "Topic {0} could not be created on demand: {1}", name, failure);
-            } else if (outcomes.get(i) instanceof Outcome.Refused refused) {
+            } else if (outcomes.get(i) instanceof Outcome.Rejected refused) {
                 // Another node, or a client, was quicker: the topic is there, which is all that was wanted.
-                if (refused.refusal().error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+                if (refused.rejection().error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
                     LOG.log(
                             System.Logger.Level.WARNING,
                             "Topic {0} could not be created on demand: {1}",
                             name,
-                            refused.refusal().message());
+                            refused.rejection().message());
                 }
             } else {
                 LOG.log(System.Logger.Level.INFO, "Topic {0} was created on demand", name);

@@ -2,7 +2,7 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
 import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
@@ -39,48 +39,48 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
         Map<CreatePartitionsTopic, PartitionsDecision> decisions = adder.decide(wishes.values().stream()
                 .filter(wish -> !duplicates.contains(wish.name()))
                 .toList());
-        Map<String, Refuse> refusals = new HashMap<>();
-        duplicates.forEach(name -> refusals.put(name, new Refuse(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
+        Map<String, Reject> refusals = new HashMap<>();
+        duplicates.forEach(name -> refusals.put(name, new Reject(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
         decisions.forEach((wish, decision) -> {
-            if (decision instanceof Refuse refusal) {
+            if (decision instanceof Reject refusal) {
                 refusals.put(wish.name(), refusal);
             }
         });
         if (request.validateOnly() || refusals.size() == wishes.size()) {
-            reply.accept(answer(wishes.keySet(), refusals));
+            reply.accept(response(wishes.keySet(), refusals));
             return;
         }
         Deadline.limit(
                         adder.add(decisions)
                                 .handle((refused, failure) ->
-                                        failure == null ? refused : all(decisions, Failures.refusal(failure))),
+                                        failure == null ? refused : all(decisions, StoreErrors.toRejection(failure))),
                         context.scheduler(),
                         Deadline.ofMillis(request.timeoutMs()),
-                        () -> all(decisions, late(request.timeoutMs())))
+                        () -> all(decisions, timedOut(request.timeoutMs())))
                 .thenAccept(refused -> {
                     refused.forEach(refusals::putIfAbsent);
-                    reply.accept(answer(wishes.keySet(), refusals));
+                    reply.accept(response(wishes.keySet(), refusals));
                 });
     }
 
-    private static Refuse late(int timeoutMs) {
-        return new Refuse(
+    private static Reject timedOut(int timeoutMs) {
+        return new Reject(
                 ErrorCode.REQUEST_TIMED_OUT,
                 "The partitions are not there and served after " + timeoutMs + " ms; they may yet be.");
     }
 
-    private static Map<String, Refuse> all(Map<CreatePartitionsTopic, PartitionsDecision> decisions, Refuse refusal) {
-        Map<String, Refuse> refusals = new HashMap<>();
+    private static Map<String, Reject> all(Map<CreatePartitionsTopic, PartitionsDecision> decisions, Reject refusal) {
+        Map<String, Reject> refusals = new HashMap<>();
         decisions.keySet().forEach(wish -> refusals.put(wish.name(), refusal));
         return refusals;
     }
 
-    private static CreatePartitionsResponse answer(Set<String> topics, Map<String, Refuse> refusals) {
+    private static CreatePartitionsResponse response(Set<String> topics, Map<String, Reject> refusals) {
         List<CreatePartitionsTopicResult> results = new ArrayList<>(topics.size());
         for (String topic : topics) {
             CreatePartitionsTopicResult result =
                     new CreatePartitionsTopicResult().setName(topic).setErrorMessage(null);
-            Refuse refusal = refusals.get(topic);
+            Reject refusal = refusals.get(topic);
             results.add(
                     refusal == null
                             ? result

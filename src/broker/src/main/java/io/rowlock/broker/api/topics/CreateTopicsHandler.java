@@ -4,10 +4,10 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicCreator.Outcome;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
@@ -57,7 +57,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         MetadataImage known = image.get();
         Map<String, TopicDecision> decisions = decide(request, known);
         if (decisions.values().stream().noneMatch(CreateTopicsHandler::lacksNodes)) {
-            carryOut(context, request, decisions, limit, reply);
+            execute(context, request, decisions, limit, reply);
             return;
         }
         long askedNanos = clock.monotonicNanos();
@@ -66,57 +66,58 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                         creator.newest(known)
                                 .handle((newest, failure) -> failure == null
                                         ? decide(request, newest)
-                                        : undecided(decisions, Failures.refusal(failure))),
+                                        : undecided(decisions, StoreErrors.toRejection(failure))),
                         context.scheduler(),
                         limit,
-                        () -> undecided(decisions, late(request.timeoutMs())))
+                        () -> undecided(decisions, timedOut(request.timeoutMs())))
                 .thenAccept(decided -> {
                     Duration left = limit.minusNanos(clock.monotonicNanos() - askedNanos);
-                    carryOut(context, request, decided, left, reply);
+                    execute(context, request, decided, left, reply);
                 });
     }
 
     private static boolean lacksNodes(TopicDecision decision) {
-        return decision instanceof Refuse refusal
+        return decision instanceof Reject refusal
                 && (refusal.error() == ErrorCode.INVALID_REPLICATION_FACTOR
                         || refusal.error() == ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
     /** What could become of the topics is told {@code refusal}: the whole request is to be sent again. */
-    private static Map<String, TopicDecision> undecided(Map<String, TopicDecision> decisions, Refuse refusal) {
+    private static Map<String, TopicDecision> undecided(Map<String, TopicDecision> decisions, Reject refusal) {
         Map<String, TopicDecision> undecided = new LinkedHashMap<>(decisions);
         undecided.replaceAll(
                 (name, decision) -> decision instanceof Create || lacksNodes(decision) ? refusal : decision);
         return undecided;
     }
 
-    private void carryOut(
+    private void execute(
             RequestContext context,
             CreateTopicsRequest request,
             Map<String, TopicDecision> decisions,
             Duration limit,
             Consumer<CreateTopicsResponse> reply) {
-        CreateTopicsAnswer answer = new CreateTopicsAnswer(settings.get(), decisions);
-        List<NewTopic> wanted = answer.wanted();
+        CreateTopicsResponseBuilder answer = new CreateTopicsResponseBuilder(settings.get(), decisions);
+        List<NewTopic> wanted = answer.topicsToCreate();
         if (request.validateOnly() || wanted.isEmpty()) {
             reply.accept(answer.validated());
             return;
         }
         Deadline.limit(
                         creator.create(wanted)
-                                .handle((outcomes, failure) ->
-                                        failure == null ? outcomes : allRefused(wanted, Failures.refusal(failure))),
+                                .handle((outcomes, failure) -> failure == null
+                                        ? outcomes
+                                        : allRejected(wanted, StoreErrors.toRejection(failure))),
                         context.scheduler(),
                         limit,
-                        () -> allRefused(wanted, late(request.timeoutMs())))
+                        () -> allRejected(wanted, timedOut(request.timeoutMs())))
                 .thenAccept(outcomes -> reply.accept(answer.created(outcomes)));
     }
 
     /** What becomes of each name, in the order of the request. */
     private Map<String, TopicDecision> decide(CreateTopicsRequest request, MetadataImage cluster) {
         Set<String> duplicates = duplicates(request.topics());
-        Refuse tooMany = partitions(request) > PARTITIONS_PER_REQUEST_MAX
-                ? new Refuse(ErrorCode.POLICY_VIOLATION, "Excessively large number of partitions per request.")
+        Reject tooMany = partitions(request) > PARTITIONS_PER_REQUEST_MAX
+                ? new Reject(ErrorCode.POLICY_VIOLATION, "Excessively large number of partitions per request.")
                 : null;
         TopicPlanner planner =
                 new TopicPlanner(cluster, settings.get(), random, creator::isRepeat, creator.ignoresCase());
@@ -125,11 +126,11 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         for (CreatableTopic topic : request.topics()) {
             String name = topic.name();
             if (duplicates.contains(name)) {
-                decisions.put(name, new Refuse(ErrorCode.INVALID_REQUEST, "Duplicate topic name."));
+                decisions.put(name, new Reject(ErrorCode.INVALID_REQUEST, "Duplicate topic name."));
             } else if (name.equals(TopicNames.CLUSTER_METADATA)) {
                 decisions.put(
                         name,
-                        new Refuse(
+                        new Reject(
                                 ErrorCode.INVALID_REQUEST, "Creation of internal topic " + name + " is prohibited."));
             } else {
                 TopicDecision decision = tooMany != null ? tooMany : planner.plan(topic);
@@ -170,15 +171,15 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         return partitions;
     }
 
-    private static Refuse late(int timeoutMs) {
-        return new Refuse(
+    private static Reject timedOut(int timeoutMs) {
+        return new Reject(
                 ErrorCode.REQUEST_TIMED_OUT,
                 "The topic is not there and served after " + timeoutMs + " ms; it may yet be.");
     }
 
-    private static List<Outcome> allRefused(List<NewTopic> topics, Refuse refusal) {
+    private static List<Outcome> allRejected(List<NewTopic> topics, Reject refusal) {
         List<Outcome> outcomes = new ArrayList<>(topics.size());
-        topics.forEach(topic -> outcomes.add(new Outcome.Refused(refusal)));
+        topics.forEach(topic -> outcomes.add(new Outcome.Rejected(refusal)));
         return outcomes;
     }
 }

@@ -1,8 +1,8 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DeleteTopicsResponse;
@@ -33,7 +33,7 @@ final class DeletePlan {
      */
     record Target(String name, UUID id, boolean byName) {}
 
-    private final List<DeletableTopicResult> refused = new ArrayList<>();
+    private final List<DeletableTopicResult> rejected = new ArrayList<>();
     private final Map<UUID, Target> targets = new LinkedHashMap<>();
 
     private DeletePlan() {}
@@ -49,11 +49,11 @@ final class DeletePlan {
             String name = topic.name();
             boolean hasId = !topic.topicId().equals(NO_ID);
             if (name == null && !hasId) {
-                plan.refuse(null, NO_ID, ErrorCode.INVALID_REQUEST, "Neither topic name nor id were specified.");
+                plan.reject(null, NO_ID, ErrorCode.INVALID_REQUEST, "Neither topic name nor id were specified.");
             } else if (name == null) {
                 addOnce(topic.topicId(), ids, duplicateIds);
             } else if (hasId) {
-                plan.refuse(
+                plan.reject(
                         name,
                         topic.topicId(),
                         ErrorCode.INVALID_REQUEST,
@@ -62,8 +62,8 @@ final class DeletePlan {
                 addOnce(name, names, duplicateNames);
             }
         }
-        duplicateNames.forEach(name -> plan.refuse(name, NO_ID, ErrorCode.INVALID_REQUEST, "Duplicate topic name."));
-        duplicateIds.forEach(id -> plan.refuse(null, id, ErrorCode.INVALID_REQUEST, "Duplicate topic id."));
+        duplicateNames.forEach(name -> plan.reject(name, NO_ID, ErrorCode.INVALID_REQUEST, "Duplicate topic name."));
+        duplicateIds.forEach(id -> plan.reject(null, id, ErrorCode.INVALID_REQUEST, "Duplicate topic id."));
         plan.resolveIds(ids, image);
         plan.resolveNames(names, image, earlier);
         return plan;
@@ -83,7 +83,7 @@ final class DeletePlan {
         for (UUID id : ids) {
             TopicInfo topic = image.topic(id);
             if (topic == null) {
-                refuse(null, id, ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.UNKNOWN_TOPIC_ID.defaultMessage());
+                reject(null, id, ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.UNKNOWN_TOPIC_ID.defaultMessage());
             } else {
                 targets.put(id, new Target(topic.name(), id, false));
             }
@@ -96,14 +96,14 @@ final class DeletePlan {
             TopicInfo topic = image.topic(name);
             UUID id = topic != null ? topic.id() : earlier.apply(name);
             if (id == null) {
-                refuse(
+                reject(
                         name,
                         NO_ID,
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.defaultMessage());
             } else if (targets.putIfAbsent(id, new Target(name, id, true)) != null) {
                 twice.add(id);
-                refuse(
+                reject(
                         name,
                         id,
                         ErrorCode.INVALID_REQUEST,
@@ -113,8 +113,8 @@ final class DeletePlan {
         targets.keySet().removeAll(twice);
     }
 
-    private void refuse(@Nullable String name, UUID id, ErrorCode error, String message) {
-        refused.add(result(name, id, error, message));
+    private void reject(@Nullable String name, UUID id, ErrorCode error, String message) {
+        rejected.add(result(name, id, error, message));
     }
 
     List<Target> targets() {
@@ -122,17 +122,17 @@ final class DeletePlan {
     }
 
     /** The response where {@code outcomes} came of the {@link #targets}. */
-    DeleteTopicsResponse answer(List<TopicDeleter.Outcome> outcomes) {
-        List<DeletableTopicResult> results = new ArrayList<>(refused);
+    DeleteTopicsResponse response(List<TopicDeleter.Outcome> outcomes) {
+        List<DeletableTopicResult> results = new ArrayList<>(rejected);
         int i = 0;
         for (Target target : targets.values()) {
             TopicDeleter.Outcome outcome = outcomes.get(i++);
-            if (outcome instanceof TopicDeleter.Outcome.Refused failed) {
+            if (outcome instanceof TopicDeleter.Outcome.Rejected failed) {
                 results.add(result(
                         target.name(),
                         target.id(),
-                        failed.refusal().error(),
-                        failed.refusal().message()));
+                        failed.rejection().error(),
+                        failed.rejection().message()));
             } else {
                 results.add(result(target.name(), target.id(), ErrorCode.NONE, null));
             }
@@ -141,7 +141,7 @@ final class DeletePlan {
     }
 
     /** The response that refuses everything for one reason. */
-    static DeleteTopicsResponse refuseAll(List<DeleteTopicState> asked, Refuse refusal) {
+    static DeleteTopicsResponse rejectAll(List<DeleteTopicState> asked, Reject refusal) {
         List<DeletableTopicResult> results = new ArrayList<>(asked.size());
         for (DeleteTopicState topic : asked) {
             results.add(result(topic.name(), topic.topicId(), refusal.error(), refusal.message()));

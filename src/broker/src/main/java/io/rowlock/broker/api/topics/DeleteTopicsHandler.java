@@ -2,8 +2,8 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteTopicsRequest;
@@ -44,7 +44,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             ErrorCode error = context.apiVersion() >= DELETION_DISABLED_VERSION
                     ? ErrorCode.TOPIC_DELETION_DISABLED
                     : ErrorCode.INVALID_REQUEST;
-            reply.accept(DeletePlan.refuseAll(asked, new Refuse(error, "Topic deletion is disabled.")));
+            reply.accept(DeletePlan.rejectAll(asked, new Reject(error, "Topic deletion is disabled.")));
             return;
         }
         List<DeletePlan.Target> targets = plan.targets();
@@ -52,23 +52,23 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                 ? CompletableFuture.completedFuture(List.of())
                 : deleter.delete(targets)
                         .handle((outcomes, failure) ->
-                                failure == null ? outcomes : all(targets, Failures.refusal(failure)));
+                                failure == null ? outcomes : all(targets, StoreErrors.toRejection(failure)));
         Deadline.limit(
                         deleted,
                         context.scheduler(),
                         Deadline.ofMillis(request.timeoutMs()),
-                        () -> all(targets, late(request.timeoutMs())))
-                .thenAccept(outcomes -> reply.accept(plan.answer(outcomes)));
+                        () -> all(targets, timedOut(request.timeoutMs())))
+                .thenAccept(outcomes -> reply.accept(plan.response(outcomes)));
     }
 
-    private static Refuse late(int timeoutMs) {
-        return new Refuse(
+    private static Reject timedOut(int timeoutMs) {
+        return new Reject(
                 ErrorCode.REQUEST_TIMED_OUT, "The topic is not gone after " + timeoutMs + " ms; it may yet go.");
     }
 
-    private static List<TopicDeleter.Outcome> all(List<DeletePlan.Target> targets, Refuse refusal) {
+    private static List<TopicDeleter.Outcome> all(List<DeletePlan.Target> targets, Reject refusal) {
         List<TopicDeleter.Outcome> outcomes = new ArrayList<>(targets.size());
-        targets.forEach(target -> outcomes.add(new TopicDeleter.Outcome.Refused(refusal)));
+        targets.forEach(target -> outcomes.add(new TopicDeleter.Outcome.Rejected(refusal)));
         return outcomes;
     }
 }

@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The leaders and replicas that {@link Spread} has counted for one node. */
+/** The leaders and replicas that {@link ReplicaPlacer} has counted for one node. */
 final class NodeLoad {
 
     final int id;

@@ -1,11 +1,11 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.AddPartitionsResult;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.UnknownOutcomes;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.UnknownOutcomes;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionAdder {
 
     /** How often a wish is decided anew because somebody else added partitions to the topic meanwhile. */
-    static final int ROUNDS_MAX = 5;
+    static final int ATTEMPTS_MAX = 5;
 
     private final MetadataStore store;
     private final Supplier<MetadataImage> image;
@@ -59,7 +59,7 @@ public final class PartitionAdder {
             decisions.put(
                     wish,
                     tooMany && planner.additional(wish) > 0
-                            ? new Refuse(
+                            ? new Reject(
                                     ErrorCode.POLICY_VIOLATION, "Excessively large number of partitions per request.")
                             : planner.plan(wish, unknown.find(wish.name())));
         }
@@ -70,21 +70,21 @@ public final class PartitionAdder {
      * Adds what was decided on, and completes when this node serves it, with the refusals by the topic's name: what is not
      * among them is there. Fails as the store does, and then remembers: who wishes for the same again is told that it is done.
      */
-    CompletionStage<Map<String, Refuse>> add(Map<CreatePartitionsTopic, PartitionsDecision> decisions) {
+    CompletionStage<Map<String, Reject>> add(Map<CreatePartitionsTopic, PartitionsDecision> decisions) {
         return add(decisions, 1);
     }
 
-    private CompletionStage<Map<String, Refuse>> add(
+    private CompletionStage<Map<String, Reject>> add(
             Map<CreatePartitionsTopic, PartitionsDecision> decisions, int round) {
-        Map<String, Refuse> refusals = new LinkedHashMap<>();
+        Map<String, Reject> refusals = new LinkedHashMap<>();
         List<CreatePartitionsTopic> wishes = new ArrayList<>();
         List<NewPartitions> additions = new ArrayList<>();
         String noRoom = shortage.get();
         decisions.forEach((wish, decision) -> {
-            if (decision instanceof Refuse refusal) {
+            if (decision instanceof Reject refusal) {
                 refusals.put(wish.name(), refusal);
             } else if (noRoom != null) {
-                refusals.put(wish.name(), new Refuse(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
+                refusals.put(wish.name(), new Reject(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
             } else if (decision instanceof PartitionsDecision.Add add) {
                 wishes.add(wish);
                 additions.add(add.partitions());
@@ -104,11 +104,11 @@ public final class PartitionAdder {
                 .thenCompose(results -> settle(wishes, additions, results, refusals, round));
     }
 
-    private CompletionStage<Map<String, Refuse>> settle(
+    private CompletionStage<Map<String, Reject>> settle(
             List<CreatePartitionsTopic> wishes,
             List<NewPartitions> additions,
             List<AddPartitionsResult> results,
-            Map<String, Refuse> refusals,
+            Map<String, Reject> refusals,
             int round) {
         List<CreatePartitionsTopic> anew = new ArrayList<>();
         long version = 0;
@@ -124,7 +124,7 @@ public final class PartitionAdder {
                     anew.add(wishes.get(i));
                 }
             } else {
-                refusals.put(name, new Refuse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
+                refusals.put(name, new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
             }
             unknown.forget(name);
         }
@@ -134,7 +134,7 @@ public final class PartitionAdder {
         return served.await(
                         version,
                         wishes.stream().map(CreatePartitionsTopic::name).toList())
-                .thenCompose(done -> again(anew, round))
+                .thenCompose(done -> retry(anew, round))
                 .thenApply(later -> {
                     refusals.putAll(later);
                     return refusals;
@@ -142,14 +142,14 @@ public final class PartitionAdder {
     }
 
     /** What somebody else changed is decided anew, by what it is now. */
-    private CompletionStage<Map<String, Refuse>> again(List<CreatePartitionsTopic> wishes, int round) {
-        if (round < ROUNDS_MAX) {
+    private CompletionStage<Map<String, Reject>> retry(List<CreatePartitionsTopic> wishes, int round) {
+        if (round < ATTEMPTS_MAX) {
             return add(decide(wishes), round + 1);
         }
-        Map<String, Refuse> refusals = new LinkedHashMap<>();
+        Map<String, Reject> refusals = new LinkedHashMap<>();
         wishes.forEach(wish -> refusals.put(
                 wish.name(),
-                new Refuse(
+                new Reject(
                         ErrorCode.INVALID_PARTITIONS, "Others add partitions to the topic all the time; try again.")));
         return CompletableFuture.completedFuture(refusals);
     }

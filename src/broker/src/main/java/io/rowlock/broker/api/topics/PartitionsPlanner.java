@@ -1,10 +1,10 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsAssignment;
@@ -40,14 +40,14 @@ final class PartitionsPlanner {
     PartitionsDecision plan(CreatePartitionsTopic wish, @Nullable NewPartitions earlier) {
         TopicInfo topic = image.topic(wish.name());
         if (topic == null) {
-            return new Refuse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
+            return new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
         }
         int count = topic.partitions().size();
         if (earlier != null && earlier.topicId().equals(topic.id()) && earlier.countAfter() == wish.count()) {
             return new PartitionsDecision.Add(earlier);
         }
         if (wish.count() <= count) {
-            return new Refuse(
+            return new Reject(
                     ErrorCode.INVALID_PARTITIONS,
                     wish.count() == count
                             ? "Topic already has " + count + " partition(s)."
@@ -71,7 +71,7 @@ final class PartitionsPlanner {
 
     private PartitionsDecision placed(TopicInfo topic, int additional) {
         int replicationFactor = replicationFactor(topic);
-        Refuse refusal = placement.checkReplicationFactor(replicationFactor);
+        Reject refusal = placement.checkReplicationFactor(replicationFactor);
         List<List<Integer>> existing =
                 topic.partitions().stream().map(PartitionInfo::targetReplicas).toList();
         return refusal != null
@@ -81,12 +81,12 @@ final class PartitionsPlanner {
 
     private PartitionsDecision assigned(TopicInfo topic, int additional, List<List<Integer>> replicas) {
         if (replicas.size() != additional) {
-            return new Refuse(
+            return new Reject(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "Attempted to add " + additional + " additional partition(s), but only " + replicas.size()
                             + " assignment(s) were specified.");
         }
-        Refuse refusal = placement.checkAdded(topic.partitions().size(), replicas, replicationFactor(topic));
+        Reject refusal = placement.checkAdded(topic.partitions().size(), replicas, replicationFactor(topic));
         return refusal != null ? refusal : add(topic, replicas);
     }
 

@@ -1,8 +1,8 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
@@ -18,7 +18,7 @@ public final class Placement {
 
     private final MetadataImage image;
     private final List<NodeInfo> active;
-    private @Nullable Spread spread;
+    private @Nullable ReplicaPlacer spread;
 
     Placement(MetadataImage image) {
         this.image = image;
@@ -30,7 +30,7 @@ public final class Placement {
 
     /** Why there can be no partitions with so many (1 or more) replicas; null if there can. */
     @Nullable
-    Refuse checkReplicationFactor(int replicationFactor) {
+    Reject checkReplicationFactor(int replicationFactor) {
         String reason = null;
         if (active.isEmpty()) {
             reason = "All brokers are currently fenced.";
@@ -40,13 +40,13 @@ public final class Placement {
         }
         return reason == null
                 ? null
-                : new Refuse(
+                : new Reject(
                         ErrorCode.INVALID_REPLICATION_FACTOR,
                         "Unable to replicate the partition " + replicationFactor + " time(s): " + reason);
     }
 
     /**
-     * Replicas for the partitions of a new topic on active nodes, as {@link Spread} chooses them.
+     * Replicas for the partitions of a new topic on active nodes, as {@link ReplicaPlacer} chooses them.
      *
      * @param replicationFactor that was {@linkplain #checkReplicationFactor checked}
      */
@@ -57,9 +57,9 @@ public final class Placement {
     /** As {@link #spread(int, int, RandomSource)}, for a topic that has partitions with the {@code existing} replicas. */
     List<List<Integer>> spread(
             List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
-        Spread over = spread;
+        ReplicaPlacer over = spread;
         if (over == null) {
-            over = new Spread(active, random);
+            over = new ReplicaPlacer(active, random);
             spread = over;
         }
         return over.place(existing, partitions, replicationFactor);
@@ -67,7 +67,7 @@ public final class Placement {
 
     /** Why the client's own assignment cannot be; null if it can. */
     @Nullable
-    Refuse checkManual(List<CreatableReplicaAssignment> assignments) {
+    Reject checkManual(List<CreatableReplicaAssignment> assignments) {
         Set<Integer> seen = new HashSet<>();
         int firstSize = assignments.get(0).brokerIds().size();
         for (CreatableReplicaAssignment assignment : assignments) {
@@ -101,7 +101,7 @@ public final class Placement {
      * @param replicationFactor of the partitions that the topic has
      */
     @Nullable
-    Refuse checkAdded(int firstIndex, List<List<Integer>> replicas, int replicationFactor) {
+    Reject checkAdded(int firstIndex, List<List<Integer>> replicas, int replicationFactor) {
         for (int i = 0; i < replicas.size(); i++) {
             String problem = problem(firstIndex + i, replicas.get(i), replicationFactor);
             if (problem != null) {
@@ -146,7 +146,7 @@ public final class Placement {
         return null;
     }
 
-    private static Refuse refused(String message) {
-        return new Refuse(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
+    private static Reject refused(String message) {
+        return new Reject(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
     }
 }

@@ -1,11 +1,11 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.CreateTopicResult;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.UnknownOutcomes;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.UnknownOutcomes;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class TopicCreator {
         /** It is there, and this node serves what it holds of it. */
         record Created(UUID id) implements Outcome {}
 
-        record Refused(Refuse refusal) implements Outcome {}
+        record Rejected(Reject rejection) implements Outcome {}
     }
 
     private final MetadataStore store;
@@ -60,7 +60,7 @@ public final class TopicCreator {
     }
 
     /** Whether no topic can be created now, for want of room. */
-    boolean hasNoRoom() {
+    boolean isDiskFull() {
         return shortage.get() != null;
     }
 
@@ -87,7 +87,7 @@ public final class TopicCreator {
     CompletionStage<List<Outcome>> create(List<NewTopic> topics) {
         String noRoom = shortage.get();
         if (noRoom != null) {
-            Outcome refused = new Outcome.Refused(new Refuse(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
+            Outcome refused = new Outcome.Rejected(new Reject(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
             return CompletableFuture.completedFuture(Collections.nCopies(topics.size(), refused));
         }
         List<NewTopic> tried = topics.stream().map(this::repeated).toList();
@@ -102,11 +102,11 @@ public final class TopicCreator {
 
     private NewTopic repeated(NewTopic topic) {
         NewTopic earlier = unknown.find(topic.name());
-        return earlier != null && sameWish(earlier, topic) ? earlier : topic;
+        return earlier != null && sameRequest(earlier, topic) ? earlier : topic;
     }
 
     /** Placement is chance, and no part of the wish. */
-    private static boolean sameWish(NewTopic one, NewTopic other) {
+    private static boolean sameRequest(NewTopic one, NewTopic other) {
         return one.replicas().size() == other.replicas().size()
                 && one.replicas().get(0).size() == other.replicas().get(0).size()
                 && one.configs().equals(other.configs());
@@ -125,7 +125,7 @@ public final class TopicCreator {
                 names.add(name);
                 outcomes.add(new Outcome.Created(created.id()));
             } else if (result instanceof CreateTopicResult.NameTaken taken) {
-                outcomes.add(new Outcome.Refused(TopicPlanner.nameTaken(name, taken.existingName())));
+                outcomes.add(new Outcome.Rejected(TopicPlanner.nameTaken(name, taken.existingName())));
             }
         }
         return version == 0

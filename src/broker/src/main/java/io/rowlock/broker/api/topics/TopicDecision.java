@@ -1,6 +1,6 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.cluster.NewTopic;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -20,5 +20,5 @@ sealed interface TopicDecision {
     }
 
     /** It may not. The message is for the one who asked; null where the error alone says it. */
-    record Refuse(ErrorCode error, @Nullable String message) implements TopicDecision, PartitionsDecision {}
+    record Reject(ErrorCode error, @Nullable String message) implements TopicDecision, PartitionsDecision {}
 }

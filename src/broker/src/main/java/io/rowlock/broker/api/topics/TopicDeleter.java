@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.DeleteTopicResult;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.UnknownOutcomes;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.UnknownOutcomes;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class TopicDeleter {
         /** It is gone, from this node too. */
         record Deleted() implements Outcome {}
 
-        record Refused(Refuse refusal) implements Outcome {}
+        record Rejected(Reject rejection) implements Outcome {}
     }
 
     private final MetadataStore store;
@@ -69,7 +69,7 @@ public final class TopicDeleter {
                 outcomes.add(new Outcome.Deleted());
             } else {
                 ErrorCode error = target.byName() ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.UNKNOWN_TOPIC_ID;
-                outcomes.add(new Outcome.Refused(new Refuse(error, error.defaultMessage())));
+                outcomes.add(new Outcome.Rejected(new Reject(error, error.defaultMessage())));
             }
             unknown.forget(target.name());
             creator.deleted(target.name());

@@ -1,10 +1,10 @@
 package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.topics.TopicDecision.Create;
-import io.rowlock.broker.api.topics.TopicDecision.Refuse;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
@@ -66,7 +66,7 @@ final class TopicPlanner {
     }
 
     TopicDecision plan(CreatableTopic wish) {
-        Refuse refusal = checkName(wish.name());
+        Reject refusal = checkName(wish.name());
         if (refusal != null) {
             return refusal;
         }
@@ -75,17 +75,17 @@ final class TopicPlanner {
             for (CreatableTopicConfig config : wish.configs()) {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
-            TopicSettings.checkTogether(configs, settings);
+            TopicSettings.checkConsistency(configs, settings);
         } catch (InvalidSettingException e) {
-            return new Refuse(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
+            return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }
         return wish.assignments().isEmpty() ? placed(wish, configs) : assigned(wish, configs);
     }
 
-    private @Nullable Refuse checkName(String name) {
+    private @Nullable Reject checkName(String name) {
         String problem = TopicNames.problem(name);
         if (problem != null) {
-            return new Refuse(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+            return new Reject(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
         }
         TopicInfo existing = image.topic(name);
         if (existing != null) {
@@ -100,7 +100,7 @@ final class TopicPlanner {
         return checkCase(name);
     }
 
-    private @Nullable Refuse checkCase(String name) {
+    private @Nullable Reject checkCase(String name) {
         Map<String, String> names = namesByLowerCase;
         if (names == null) {
             return null;
@@ -111,7 +111,7 @@ final class TopicPlanner {
         String other = names.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
         return other == null || other.equals(name)
                 ? null
-                : new Refuse(
+                : new Reject(
                         ErrorCode.INVALID_TOPIC_EXCEPTION,
                         "Topic '" + name + "' collides with topic '" + other
                                 + "', because the broker's file system ignores"
@@ -119,10 +119,10 @@ final class TopicPlanner {
     }
 
     /** The refusal of a name that is taken by a topic of that name, or of one that collides with it. */
-    static Refuse nameTaken(String name, String existing) {
+    static Reject nameTaken(String name, String existing) {
         return existing.equals(name)
-                ? new Refuse(ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.")
-                : new Refuse(
+                ? new Reject(ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.")
+                : new Reject(
                         ErrorCode.INVALID_TOPIC_EXCEPTION,
                         "Topic '" + name + "' collides with existing topic: " + existing);
     }
@@ -143,17 +143,17 @@ final class TopicPlanner {
     private TopicDecision placed(CreatableTopic wish, Map<String, String> configs) {
         int replicationFactor = wish.replicationFactor();
         if (replicationFactor < USE_DEFAULT || replicationFactor == 0) {
-            return new Refuse(
+            return new Reject(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "Replication factor must be larger than 0, or -1 to use the default value.");
         }
         int partitions = wish.numPartitions();
         if (partitions < USE_DEFAULT || partitions == 0) {
-            return new Refuse(
+            return new Reject(
                     ErrorCode.INVALID_PARTITIONS, "Number of partitions was set to an invalid non-positive value.");
         }
         int replicas = replicationFactor == USE_DEFAULT ? settings.defaultReplicationFactor() : replicationFactor;
-        Refuse refusal = placement.checkReplicationFactor(replicas);
+        Reject refusal = placement.checkReplicationFactor(replicas);
         if (refusal != null) {
             return refusal;
         }
@@ -163,16 +163,16 @@ final class TopicPlanner {
 
     private TopicDecision assigned(CreatableTopic wish, Map<String, String> configs) {
         if (wish.replicationFactor() != USE_DEFAULT) {
-            return new Refuse(
+            return new Reject(
                     ErrorCode.INVALID_REQUEST,
                     "A manual partition assignment was specified, but replication factor was not set to -1.");
         }
         if (wish.numPartitions() != USE_DEFAULT) {
-            return new Refuse(
+            return new Reject(
                     ErrorCode.INVALID_REQUEST,
                     "A manual partition assignment was specified, but numPartitions was not set to -1.");
         }
-        Refuse refusal = placement.checkManual(wish.assignments());
+        Reject refusal = placement.checkManual(wish.assignments());
         return refusal != null ? refusal : create(wish.name(), Placement.manual(wish.assignments()), configs);
     }
 

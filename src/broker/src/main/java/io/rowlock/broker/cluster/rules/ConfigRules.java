@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.AlterConfigsResult;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.ConfigChange.Decision;
-import io.rowlock.broker.cluster.ConfigResource;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicConfigsChanged;
+import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigChange.Decision;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,10 +60,10 @@ final class ConfigRules {
         }
         Map<String, String> current = topic == null ? ConfigResource.brokerConfigs(resource, brokers) : topic.configs();
         Decision decision = change.edit().decide(current, brokers);
-        if (decision instanceof Decision.Refuse refusal) {
-            return new AlterConfigsResult.Refused(refusal);
+        if (decision instanceof Decision.Reject refusal) {
+            return new AlterConfigsResult.Rejected(refusal);
         }
-        Map<String, String> next = ((Decision.Become) decision).configs();
+        Map<String, String> next = ((Decision.Replace) decision).configs();
         if (!next.equals(current)) {
             changed.add(resource);
             if (topic == null) {

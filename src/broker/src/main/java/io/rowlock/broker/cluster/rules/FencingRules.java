@@ -1,13 +1,13 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeState;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.rules.MetadataChange.FencingRecorded;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeStopping;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodesLeft;
 import io.rowlock.broker.cluster.rules.MetadataChange.RefusalReported;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,8 +26,8 @@ final class FencingRules {
 
     private FencingRules() {}
 
-    /** The nodes that the caller may fence; see {@link LeadershipStore#deposeLapsed}. */
-    static Set<Integer> lapsed(Nodes nodes, int caller, long callerEpoch) {
+    /** The nodes that the caller may fence; see {@link LeadershipStore#fenceExpiredNodes}. */
+    static Set<Integer> expired(Nodes nodes, int caller, long callerEpoch) {
         long now = nodes.nowNanos();
         Lease own = nodes.leases().get(caller);
         if (own == null || !nodes.isServing(caller, callerEpoch) || !own.isSteady(now)) {
@@ -43,11 +43,11 @@ final class FencingRules {
         return lapsed;
     }
 
-    static Set<Integer> fenceLapsed(MetadataTransaction tx, int caller, long callerEpoch) {
+    static Set<Integer> fenceExpired(MetadataTransaction tx, int caller, long callerEpoch) {
         // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
-        Set<Integer> locked = tx.read().tryLockLeases(lapsed(tx.read().nodes(), caller, callerEpoch));
+        Set<Integer> locked = tx.read().tryLockLeases(expired(tx.read().nodes(), caller, callerEpoch));
         Nodes nodes = tx.read().nodes();
-        Set<Integer> lapsed = lapsed(nodes, caller, callerEpoch);
+        Set<Integer> lapsed = expired(nodes, caller, callerEpoch);
         lapsed.retainAll(locked);
         if (!lapsed.isEmpty()) {
             fence(tx, nodes, lapsed, caller, FencingRecorded.Cause.LEASE);
@@ -78,10 +78,11 @@ final class FencingRules {
             return Verdict.FENCED;
         }
         long sinceLastRenewal = reports.stream()
-                .filter(report ->
-                        report.peer() == peer && report.counts(nodes) && report.atNanos() - lease.renewedAtNanos() >= 0)
+                .filter(report -> report.peer() == peer
+                        && report.isActionable(nodes)
+                        && report.atNanos() - lease.renewedAtNanos() >= 0)
                 .count();
-        return sinceLastRenewal >= LeadershipStore.REFUSALS_TO_DEPOSE ? Verdict.DUE : Verdict.NOT_DUE;
+        return sinceLastRenewal >= LeadershipStore.REFUSALS_TO_FENCE ? Verdict.DUE : Verdict.NOT_DUE;
     }
 
     /** Fences the peer if that is {@linkplain Verdict#DUE due}; returns whether it is fenced now. */
@@ -95,7 +96,7 @@ final class FencingRules {
         return true;
     }
 
-    /** See {@link LeadershipStore#handOver}. */
+    /** See {@link LeadershipStore#beginControlledShutdown}. */
     static long beginShutdown(MetadataTransaction tx, int nodeId, long brokerEpoch) {
         Nodes nodes = tx.read().nodes();
         if (nodes.isServing(nodeId, brokerEpoch)) {
@@ -104,7 +105,7 @@ final class FencingRules {
             }
             tx.update(
                     tx.read().partitionsOn(Set.of(nodeId)),
-                    (id, row) -> row.with(PartitionRules.handedOver(row.info(), nodeId, nodes::isLive)));
+                    (id, row) -> row.with(PartitionRules.onControlledShutdown(row.info(), nodeId, nodes::isLive)));
         }
         return tx.version();
     }
@@ -128,6 +129,6 @@ final class FencingRules {
         IntPredicate staying = id -> nodes.isActive(id) && !leaving.contains(id);
         return tx.update(
                 tx.read().partitionsOn(leaving),
-                (id, row) -> row.with(PartitionRules.left(row.info(), leaving, staying)));
+                (id, row) -> row.with(PartitionRules.onNodesLeft(row.info(), leaving, staying)));
     }
 }

@@ -1,18 +1,17 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncChange.Member;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.InSyncResult.Altered;
-import io.rowlock.broker.cluster.InSyncResult.Reason;
-import io.rowlock.broker.cluster.InSyncResult.Refused;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.Silence;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChange.Member;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.IsrChangeResult.Altered;
+import io.rowlock.broker.cluster.store.IsrChangeResult.Reason;
+import io.rowlock.broker.cluster.store.IsrChangeResult.Rejected;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,20 +26,20 @@ final class LeadershipRules {
 
     private LeadershipRules() {}
 
-    /** See {@link LeadershipStore#alterInSync}. */
-    static List<InSyncResult> alterIsr(
-            MetadataTransaction tx, int nodeId, long brokerEpoch, List<InSyncChange> changes) {
-        changes.forEach(change -> change.check(nodeId));
+    /** See {@link LeadershipStore#alterIsr}. */
+    static List<IsrChangeResult> alterIsr(
+            MetadataTransaction tx, int nodeId, long brokerEpoch, List<IsrChange> changes) {
+        changes.forEach(change -> change.validate(nodeId));
         Nodes nodes = tx.read().nodes();
-        Map<PartitionId, StoredPartition> rows = tx.read()
-                .partitions(changes.stream().map(InSyncChange::partition).toList());
+        Map<PartitionId, StoredPartition> rows =
+                tx.read().partitions(changes.stream().map(IsrChange::partition).toList());
         Map<PartitionId, PartitionInfo> altered = new HashMap<>();
-        List<InSyncResult> results = new ArrayList<>(changes.size());
-        for (InSyncChange change : changes) {
+        List<IsrChangeResult> results = new ArrayList<>(changes.size());
+        for (IsrChange change : changes) {
             StoredPartition row = rows.get(change.partition());
-            InSyncResult result = alterIsr(nodes, nodeId, brokerEpoch, change, row == null ? null : row.info());
+            IsrChangeResult result = alterIsr(nodes, nodeId, brokerEpoch, change, row == null ? null : row.info());
             if (result instanceof Altered done) {
-                altered.put(change.partition(), done.now());
+                altered.put(change.partition(), done.partition());
             }
             results.add(result);
         }
@@ -49,24 +48,24 @@ final class LeadershipRules {
     }
 
     /** The change completes a reassignment if it brings the last target replica into the ISR. */
-    private static InSyncResult alterIsr(
-            Nodes nodes, int nodeId, long brokerEpoch, InSyncChange change, @Nullable PartitionInfo p) {
+    private static IsrChangeResult alterIsr(
+            Nodes nodes, int nodeId, long brokerEpoch, IsrChange change, @Nullable PartitionInfo p) {
         if (p == null
                 || !nodes.isServing(nodeId, brokerEpoch)
                 || p.leader() != nodeId
                 || p.leaderEpoch() != change.leaderEpoch()) {
-            return new Refused(Reason.NOT_LEADER, p);
+            return new Rejected(Reason.NOT_LEADER, p);
         }
         if (p.partitionEpoch() != change.partitionEpoch()) {
-            return new Refused(Reason.STALE, p);
+            return new Rejected(Reason.STALE, p);
         }
         if (!change.members().stream().allMatch(member -> isEligible(nodes, member, p))) {
-            return new Refused(Reason.INELIGIBLE, p);
+            return new Rejected(Reason.INELIGIBLE, p);
         }
         List<Integer> members = change.members().stream().map(Member::nodeId).toList();
-        PartitionInfo promised = p.withStandby(p.standby().promising(change.minInSync()));
-        PartitionInfo moved = ReassignmentRules.finished(promised, p.targetReplicas(), members, nodes);
-        return new Altered(moved != null ? moved : promised.withInSync(members));
+        PartitionInfo promised = p.withElr(p.elr().withMinIsr(change.minIsr()));
+        PartitionInfo moved = ReassignmentRules.tryComplete(promised, p.targetReplicas(), members, nodes);
+        return new Altered(moved != null ? moved : promised.withIsr(members));
     }
 
     private static boolean isEligible(Nodes nodes, Member member, PartitionInfo p) {
@@ -80,7 +79,7 @@ final class LeadershipRules {
             MetadataTransaction tx, ElectionType type, List<PartitionId> partitions) {
         Nodes nodes = tx.read().nodes();
         boolean preferred = type == ElectionType.PREFERRED;
-        Map<Integer, Silence> silences = preferred ? SilenceRules.current(tx, nodes) : Map.of();
+        Map<Integer, LeaderIsolation> silences = preferred ? IsolationRules.current(tx, nodes) : Map.of();
         Set<PartitionId> recovering = preferred ? Set.of() : tx.read().recovering(partitions);
         ElectionOutcome noCandidate =
                 preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;
@@ -103,22 +102,22 @@ final class LeadershipRules {
     }
 
     private static @Nullable PartitionInfo electPreferred(
-            Nodes nodes, Map<Integer, Silence> silences, PartitionInfo p) {
+            Nodes nodes, Map<Integer, LeaderIsolation> silences, PartitionInfo p) {
         int preferred = p.replicas().get(0);
         if (!p.inSyncReplicas().contains(preferred) || !canLead(nodes, preferred, p)) {
             return null;
         }
         PartitionInfo next = p.withLeader(preferred, p.inSyncReplicas());
         // A node that its followers cannot reach would lose the partition again at once.
-        Silence silence = silences.get(preferred);
-        return silence == null || silence.relieve(next).equals(next) ? next : null;
+        LeaderIsolation silence = silences.get(preferred);
+        return silence == null || silence.moveLeadership(next).equals(next) ? next : null;
     }
 
     /** Prefers the last ISR member. A replica that a reassignment is adding comes last, because it may be almost empty. */
     private static @Nullable PartitionInfo electUnclean(Nodes nodes, StoredPartition row) {
         PartitionInfo p = row.info();
-        List<Integer> lastInSync = p.inSyncReplicas().isEmpty() && p.replicas().contains(row.lastInSync())
-                ? List.of(row.lastInSync())
+        List<Integer> lastInSync = p.inSyncReplicas().isEmpty() && p.replicas().contains(row.lastIsrMember())
+                ? List.of(row.lastIsrMember())
                 : List.of();
         return Stream.of(lastInSync, p.originalReplicas(), p.addingReplicas())
                 .flatMap(List::stream)
@@ -126,8 +125,7 @@ final class LeadershipRules {
                 .findFirst()
                 .map(leader -> p.withLeader(leader, List.of(leader)))
                 // The ELR is void, because its members truncate to the new leader's log.
-                .map(next ->
-                        next.withStandby(next.standby().without(next.standby().replicas())))
+                .map(next -> next.withElr(next.elr().without(next.elr().replicas())))
                 .orElse(null);
     }
 
@@ -146,9 +144,9 @@ final class LeadershipRules {
                 tx.read().partitions(conditions.keySet()),
                 (id, row) -> row.with(
                         switch (Objects.requireNonNull(conditions.get(id))) {
-                            case SERVED -> PartitionRules.recovered(row.info(), nodeId, nodes::isActive);
-                            case WITHOUT_ROOM -> PartitionRules.offline(row.info(), nodeId, nodes::isActive);
-                            case FAILED -> PartitionRules.failed(row.info(), nodeId, nodes::isActive);
+                            case ONLINE -> PartitionRules.onReplicaOnline(row.info(), nodeId, nodes::isActive);
+                            case DISK_FULL -> PartitionRules.onReplicaOffline(row.info(), nodeId, nodes::isActive);
+                            case FAILED -> PartitionRules.onLogFailed(row.info(), nodeId, nodes::isActive);
                         }));
         return true;
     }

@@ -1,12 +1,11 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.DisplacedReplica;
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.ReplicaReport;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.time.Duration;
 import java.util.List;
@@ -197,7 +196,7 @@ public sealed interface MetadataChange {
      * Ends these histories and starts a new one. All partitions become recovering. Replica reports and the directory search start
      * over, but the operator's choices to continue without a replica stay. Coordinators lose their slots, so that they reload their groups.
      */
-    record HistoryStarted(List<HistoryMark> ended, long placesKnownUntil) implements MetadataChange {
+    record TimelineStarted(List<TimelinePosition> ended, long assignmentsKnownUntil) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {
             writer.write(this);

@@ -1,7 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.DisplacedReplica;
-import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

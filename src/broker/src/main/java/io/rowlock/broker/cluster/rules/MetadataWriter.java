@@ -4,7 +4,6 @@ import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectoriesReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.FencingRecorded;
-import io.rowlock.broker.cluster.rules.MetadataChange.HistoryStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeRegistered;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeStopping;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodesLeft;
@@ -16,6 +15,7 @@ import io.rowlock.broker.cluster.rules.MetadataChange.RefusalReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasDisplaced;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.SilenceReported;
+import io.rowlock.broker.cluster.rules.MetadataChange.TimelineStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsDeleted;
@@ -51,7 +51,7 @@ public interface MetadataWriter {
 
     void write(ProducerIdsAllocated change);
 
-    void write(HistoryStarted change);
+    void write(TimelineStarted change);
 
     void write(DirectorySearchStarted change);
 

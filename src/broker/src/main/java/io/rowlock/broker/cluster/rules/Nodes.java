@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;

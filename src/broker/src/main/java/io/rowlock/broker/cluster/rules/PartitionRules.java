@@ -1,8 +1,7 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.DisplacedReplica;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Standby;
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +11,7 @@ import java.util.function.IntPredicate;
  * The effect on one partition when nodes join, leave or lose a replica. Each method returns its argument if nothing changes.
  *
  * <p>They maintain two invariants. If a partition has a leader, every ISR member is a serving node and none is offline. If it has
- * none, no member of the ISR or the {@linkplain Standby ELR} is both active and online, and the first one to return leads. A lapsed
+ * none, no member of the ISR or the {@linkplain EligibleLeaderReplicas ELR} is both active and online, and the first one to return leads. A lapsed
  * lease alone changes nothing, because the node can still renew it until it is fenced.
  */
 final class PartitionRules {
@@ -32,50 +31,50 @@ final class PartitionRules {
      *
      * @param active false for the leaving nodes
      */
-    static PartitionInfo left(PartitionInfo p, Set<Integer> leaving, IntPredicate active) {
+    static PartitionInfo onNodesLeft(PartitionInfo p, Set<Integer> leaving, IntPredicate active) {
         boolean leaderLeaves = leaving.contains(p.leader());
         if (p.leader() == PartitionInfo.NO_LEADER
                 || (!leaderLeaves && p.inSyncReplicas().stream().noneMatch(leaving::contains))) {
             return p;
         }
-        int leader = leaderLeaves ? firstInSync(p, active) : p.leader();
+        int leader = leaderLeaves ? firstInIsr(p, active) : p.leader();
         if (leader == PartitionInfo.NO_LEADER) {
-            int standby = firstOnStandby(p, active);
+            int standby = firstInElr(p, active);
             return p.withLeader(standby, standby == PartitionInfo.NO_LEADER ? p.inSyncReplicas() : List.of(standby));
         }
         List<Integer> staying =
                 p.inSyncReplicas().stream().filter(id -> !leaving.contains(id)).toList();
-        return leaderLeaves ? p.withLeader(leader, staying) : p.withInSync(staying);
+        return leaderLeaves ? p.withLeader(leader, staying) : p.withIsr(staying);
     }
 
-    private static int firstOnStandby(PartitionInfo p, IntPredicate wanted) {
-        return p.standby().replicas().stream()
+    private static int firstInElr(PartitionInfo p, IntPredicate wanted) {
+        return p.elr().replicas().stream()
                 .filter(id -> wanted.test(id) && !p.offlineReplicas().contains(id))
                 .findFirst()
                 .orElse(PartitionInfo.NO_LEADER);
     }
 
     /** A node registers with its data intact. */
-    static PartitionInfo returned(PartitionInfo p, int nodeId, IntPredicate active) {
+    static PartitionInfo onNodeReturned(PartitionInfo p, int nodeId, IntPredicate active) {
         if (p.leader() == nodeId) {
             return p.withLeader(nodeId, p.inSyncReplicas());
         }
-        return p.offlineReplicas().contains(nodeId) ? p : ledAgain(p, nodeId, active);
+        return p.offlineReplicas().contains(nodeId) ? p : electReturning(p, nodeId, active);
     }
 
     /**
      * Gives a leaderless partition to a node that has all acknowledged records. Its log may still fail to open, so the ISR members
      * that are down stay in the ELR until the new leader changes the ISR.
      */
-    private static PartitionInfo ledAgain(PartitionInfo p, int nodeId, IntPredicate active) {
+    private static PartitionInfo electReturning(PartitionInfo p, int nodeId, IntPredicate active) {
         if (p.leader() != PartitionInfo.NO_LEADER) {
             return p;
         }
         if (!p.inSyncReplicas().contains(nodeId)) {
-            return p.standby().replicas().contains(nodeId) ? p.withLeader(nodeId, List.of(nodeId)) : p;
+            return p.elr().replicas().contains(nodeId) ? p.withLeader(nodeId, List.of(nodeId)) : p;
         }
-        int had = Math.max(p.standby().minInSync(), p.inSyncReplicas().size());
-        return p.withStandby(p.standby().promising(had))
+        int had = Math.max(p.elr().minIsr(), p.inSyncReplicas().size());
+        return p.withElr(p.elr().withMinIsr(had))
                 .withLeader(
                         nodeId,
                         p.inSyncReplicas().stream()
@@ -88,38 +87,38 @@ final class PartitionRules {
      * A replica's log has failed. A log that an operator repairs may lack acknowledged records, so a leaderless partition does not
      * wait for it if another replica is complete.
      */
-    static PartitionInfo failed(PartitionInfo p, int nodeId, IntPredicate active) {
-        PartitionInfo next = offline(p, nodeId, active);
+    static PartitionInfo onLogFailed(PartitionInfo p, int nodeId, IntPredicate active) {
+        PartitionInfo next = onReplicaOffline(p, nodeId, active);
         if (next.leader() != PartitionInfo.NO_LEADER || !next.inSyncReplicas().contains(nodeId)) {
             return next;
         }
         List<Integer> others =
                 next.inSyncReplicas().stream().filter(id -> id != nodeId).toList();
         if (others.isEmpty()) {
-            others = next.standby().replicas();
+            others = next.elr().replicas();
         }
         if (others.isEmpty()) {
             return next;
         }
-        PartitionInfo without = next.withInSync(others);
-        return without.withStandby(without.standby().without(List.of(nodeId)))
+        PartitionInfo without = next.withIsr(others);
+        return without.withElr(without.elr().without(List.of(nodeId)))
                 .withOffline(next.offlineReplicas(), p.partitionEpoch() + 1);
     }
 
     /** A node cannot serve its replica. It gives up the leadership, and leaves the ISR if another replica leads. */
-    static PartitionInfo offline(PartitionInfo p, int nodeId, IntPredicate active) {
+    static PartitionInfo onReplicaOffline(PartitionInfo p, int nodeId, IntPredicate active) {
         if (!p.replicas().contains(nodeId) || p.offlineReplicas().contains(nodeId)) {
             return p;
         }
         List<Integer> offline = new ArrayList<>(p.offlineReplicas());
         offline.add(nodeId);
-        PartitionInfo next = left(p, Set.of(nodeId), id -> id != nodeId && active.test(id));
+        PartitionInfo next = onNodesLeft(p, Set.of(nodeId), id -> id != nodeId && active.test(id));
         // A log that an operator repairs may lack acknowledged records.
-        return next.withStandby(next.standby().without(List.of(nodeId))).withOffline(offline, p.partitionEpoch() + 1);
+        return next.withElr(next.elr().without(List.of(nodeId))).withOffline(offline, p.partitionEpoch() + 1);
     }
 
     /** An offline replica is available again. */
-    static PartitionInfo recovered(PartitionInfo p, int nodeId, IntPredicate active) {
+    static PartitionInfo onReplicaOnline(PartitionInfo p, int nodeId, IntPredicate active) {
         if (!p.offlineReplicas().contains(nodeId)) {
             return p;
         }
@@ -127,43 +126,43 @@ final class PartitionRules {
                 p.offlineReplicas().stream().filter(id -> id != nodeId).toList();
         int nextEpoch = p.partitionEpoch() + 1;
         PartitionInfo online = p.withOffline(offline, nextEpoch);
-        return active.test(nodeId) ? ledAgain(online, nodeId, active).withOffline(offline, nextEpoch) : online;
+        return active.test(nodeId) ? electReturning(online, nodeId, active).withOffline(offline, nextEpoch) : online;
     }
 
     /** A node registers that may lack acknowledged records. It leaves the ISR and the ELR. */
-    static PartitionInfo dataLost(PartitionInfo p, int nodeId, IntPredicate active) {
+    static PartitionInfo onDataLost(PartitionInfo p, int nodeId, IntPredicate active) {
         List<Integer> lost = List.of(nodeId);
         if (!p.inSyncReplicas().contains(nodeId)) {
-            return p.standby().replicas().contains(nodeId)
-                    ? p.withInSync(p.inSyncReplicas()).withStandby(p.standby().without(lost))
+            return p.elr().replicas().contains(nodeId)
+                    ? p.withIsr(p.inSyncReplicas()).withElr(p.elr().without(lost))
                     : p;
         }
         List<Integer> others =
                 p.inSyncReplicas().stream().filter(id -> id != nodeId).toList();
-        PartitionInfo next = p.withInSync(others);
+        PartitionInfo next = p.withIsr(others);
         if (p.leader() == nodeId) {
-            int inSync = firstInSync(next, active);
-            int standby = inSync == PartitionInfo.NO_LEADER ? firstOnStandby(p, active) : PartitionInfo.NO_LEADER;
+            int inSync = firstInIsr(next, active);
+            int standby = inSync == PartitionInfo.NO_LEADER ? firstInElr(p, active) : PartitionInfo.NO_LEADER;
             next = standby == PartitionInfo.NO_LEADER
                     ? p.withLeader(inSync, others)
                     : p.withLeader(standby, List.of(standby));
         }
-        return next.withStandby(next.standby().without(lost));
+        return next.withElr(next.elr().without(lost));
     }
 
     /** A {@link DisplacedReplica} is back with all acknowledged records, and the partition has no leader. */
-    static PartitionInfo restored(PartitionInfo p, int nodeId) {
+    static PartitionInfo onDirectoryReturned(PartitionInfo p, int nodeId) {
         List<Integer> inSync = new ArrayList<>(p.inSyncReplicas());
         inSync.add(nodeId);
         // The rest of the ISR is down or offline. It stays eligible, as when a node returns.
         return p.offlineReplicas().contains(nodeId)
-                ? p.withInSync(inSync)
-                : p.withStandby(p.standby().promising(Math.max(p.standby().minInSync(), inSync.size())))
+                ? p.withIsr(inSync)
+                : p.withElr(p.elr().withMinIsr(Math.max(p.elr().minIsr(), inSync.size())))
                         .withLeader(nodeId, List.of(nodeId));
     }
 
     /** A node begins a controlled shutdown. It leaves each ISR that has another live member. */
-    static PartitionInfo handedOver(PartitionInfo p, int nodeId, IntPredicate live) {
+    static PartitionInfo onControlledShutdown(PartitionInfo p, int nodeId, IntPredicate live) {
         if (p.leader() == PartitionInfo.NO_LEADER || !p.inSyncReplicas().contains(nodeId)) {
             return p;
         }
@@ -172,13 +171,11 @@ final class PartitionRules {
         if (others.stream().noneMatch(live::test)) {
             return p;
         }
-        return p.leader() == nodeId
-                ? p.withLeader(firstInSync(p.withInSync(others), live), others)
-                : p.withInSync(others);
+        return p.leader() == nodeId ? p.withLeader(firstInIsr(p.withIsr(others), live), others) : p.withIsr(others);
     }
 
     /** The first ISR member in replica order that is {@code wanted}. */
-    static int firstInSync(PartitionInfo p, IntPredicate wanted) {
+    static int firstInIsr(PartitionInfo p, IntPredicate wanted) {
         return p.replicas().stream()
                 .filter(id -> p.inSyncReplicas().contains(id) && wanted.test(id))
                 .findFirst()

@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.LeadershipStore;
+import io.rowlock.broker.cluster.store.LeadershipStore;
 import java.util.Set;
 
 /**
@@ -21,7 +21,7 @@ public record PeerReport(
     }
 
     /** Whether the report is valid and recent enough to act on. */
-    boolean counts(Nodes nodes) {
-        return isValid(nodes) && nodes.nowNanos() - atNanos <= LeadershipStore.REFUSAL_COUNTS_FOR.toNanos();
+    boolean isActionable(Nodes nodes) {
+        return isValid(nodes) && nodes.nowNanos() - atNanos <= LeadershipStore.PEER_REPORT_TTL.toNanos();
     }
 }

@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentOutcome;
-import io.rowlock.broker.cluster.ReassignmentResult;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentOutcome;
+import io.rowlock.broker.cluster.store.ReassignmentResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,18 +50,19 @@ final class ReassignmentRules {
         if (target == null) {
             return cancel(p);
         }
-        if (!asked.factorMayChange() && target.size() != p.targetReplicas().size()) {
-            return new Decision(ReassignmentOutcome.FACTOR_CHANGES, null);
+        if (!asked.allowReplicationFactorChange()
+                && target.size() != p.targetReplicas().size()) {
+            return new Decision(ReassignmentOutcome.REPLICATION_FACTOR_CHANGED, null);
         }
-        return new Decision(ReassignmentOutcome.ACCEPTED, towards(p, target));
+        return new Decision(ReassignmentOutcome.ACCEPTED, reassignTo(p, target));
     }
 
     /** Null if {@code target} is already the assignment, or the target of the current reassignment. */
-    private @Nullable PartitionInfo towards(PartitionInfo p, List<Integer> target) {
+    private @Nullable PartitionInfo reassignTo(PartitionInfo p, List<Integer> target) {
         if (target.equals(p.targetReplicas())) {
             return null;
         }
-        PartitionInfo finished = finished(p, target, p.inSyncReplicas(), nodes);
+        PartitionInfo finished = tryComplete(p, target, p.inSyncReplicas(), nodes);
         if (finished != null) {
             return finished;
         }
@@ -85,26 +86,27 @@ final class ReassignmentRules {
      *
      * @param inSync the ISR after this change
      */
-    static @Nullable PartitionInfo finished(PartitionInfo p, List<Integer> target, List<Integer> inSync, Nodes nodes) {
-        boolean anyChange = p.isMoving() || !target.equals(p.replicas());
+    static @Nullable PartitionInfo tryComplete(
+            PartitionInfo p, List<Integer> target, List<Integer> inSync, Nodes nodes) {
+        boolean anyChange = p.isReassigning() || !target.equals(p.replicas());
         if (!anyChange || p.leader() == PartitionInfo.NO_LEADER || !inSync.containsAll(target)) {
             return null;
         }
-        return onlyOn(p, target, inSync, nodes);
+        return restrictTo(p, target, inSync, nodes);
     }
 
     private Decision cancel(PartitionInfo p) {
-        if (!p.isMoving()) {
-            return new Decision(ReassignmentOutcome.NONE_UNDER_WAY, null);
+        if (!p.isReassigning()) {
+            return new Decision(ReassignmentOutcome.NOT_IN_PROGRESS, null);
         }
-        PartitionInfo back = onlyOn(p, p.originalReplicas(), p.inSyncReplicas(), nodes);
+        PartitionInfo back = restrictTo(p, p.originalReplicas(), p.inSyncReplicas(), nodes);
         return back == null
-                ? new Decision(ReassignmentOutcome.NO_WAY_BACK, null)
+                ? new Decision(ReassignmentOutcome.CANNOT_CANCEL, null)
                 : new Decision(ReassignmentOutcome.ACCEPTED, back);
     }
 
     /** Null if none of these replicas has all acknowledged records and can lead. */
-    private static @Nullable PartitionInfo onlyOn(
+    private static @Nullable PartitionInfo restrictTo(
             PartitionInfo p, List<Integer> replicas, List<Integer> inSync, Nodes nodes) {
         List<Integer> staying = inSync.stream().filter(replicas::contains).toList();
         int leader = p.leader();

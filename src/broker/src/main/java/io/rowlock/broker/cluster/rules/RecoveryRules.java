@@ -1,13 +1,13 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Recovering;
-import io.rowlock.broker.cluster.RecoveryStore;
-import io.rowlock.broker.cluster.ReplicaReport;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectoriesReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsRecovered;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasReported;
+import io.rowlock.broker.cluster.store.RecoveryAssignment;
+import io.rowlock.broker.cluster.store.RecoveryStore;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,10 +33,10 @@ final class RecoveryRules {
 
     private RecoveryRules() {}
 
-    static Recovering recovering(MetadataTransaction tx, int nodeId, long brokerEpoch) {
+    static RecoveryAssignment assignment(MetadataTransaction tx, int nodeId, long brokerEpoch) {
         RecoveryStatus status = tx.read().recoveryStatus();
         if (!status.anyRecovering()) {
-            return Recovering.NOTHING;
+            return RecoveryAssignment.NONE;
         }
         Map<PartitionId, Integer> epochs = new HashMap<>();
         tx.read()
@@ -51,20 +51,20 @@ final class RecoveryRules {
                 reported.add(stored.partition());
             }
         }
-        return new Recovering(true, status.unsearchedNodes().contains(nodeId), epochs, reported);
+        return new RecoveryAssignment(true, status.unsearchedNodes().contains(nodeId), epochs, reported);
     }
 
     static void reportDirectories(MetadataTransaction tx, int nodeId, long brokerEpoch, Set<PartitionId> partitions) {
         if (tx.read().nodes().isServing(nodeId, brokerEpoch)) {
             tx.update(
                     tx.read().partitions(tx.read().recovering(partitions)),
-                    (id, row) -> row.with(withFound(row.info(), nodeId)));
+                    (id, row) -> row.with(withDiscoveredReplica(row.info(), nodeId)));
             tx.add(new DirectoriesReported(nodeId));
         }
     }
 
     /** Makes a node with an unknown log a replica, which is removed like in a reassignment once the others have caught up. */
-    private static PartitionInfo withFound(PartitionInfo p, int nodeId) {
+    private static PartitionInfo withDiscoveredReplica(PartitionInfo p, int nodeId) {
         return p.replicas().contains(nodeId)
                 ? p
                 : p.withReplicas(

@@ -1,15 +1,14 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.DisplacedReplica;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.NodeInfo;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.NodeState;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.RegistrationResult;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeRegistered;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasDisplaced;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -66,15 +65,15 @@ final class RegistrationRules {
         if (missing.contains(partition)) {
             return withoutData(row);
         }
-        if (!node.mayLackOf(partition.topicId())) {
-            return row.with(PartitionRules.returned(row.info(), id, active));
+        if (!node.mayLackRecordsOf(partition.topicId())) {
+            return row.with(PartitionRules.onNodeReturned(row.info(), id, active));
         }
-        StoredPartition next = row.with(PartitionRules.dataLost(row.info(), id, active));
-        return row.info().inSyncReplicas().contains(id) ? next.withLastInSync(id) : next;
+        StoredPartition next = row.with(PartitionRules.onDataLost(row.info(), id, active));
+        return row.info().inSyncReplicas().contains(id) ? next.withLastIsrMember(id) : next;
     }
 
     private StoredPartition withoutData(StoredPartition row) {
-        return row.with(PartitionRules.dataLost(row.info(), id, active)).withoutLastInSync(id);
+        return row.with(PartitionRules.onDataLost(row.info(), id, active)).withoutLastIsrMember(id);
     }
 
     /** Remembers the complete replicas of the previous directory, and restores those of this one if it was here before. */
@@ -93,12 +92,12 @@ final class RegistrationRules {
                 return next;
             }
             DisplacedReplica replica = returning.get(partition);
-            if (replica == null || missing.contains(partition) || !replica.missedNothing(next.info(), id)) {
+            if (replica == null || missing.contains(partition) || !replica.isStillComplete(next.info(), id)) {
                 return next;
             }
             return replica.isIntact(node, partition.topicId())
-                    ? next.with(PartitionRules.restored(next.info(), id))
-                    : next.withLastInSync(id);
+                    ? next.with(PartitionRules.onDirectoryReturned(next.info(), id))
+                    : next.withLastIsrMember(id);
         });
         // The previous directory can have rows too, if it returned under a release that ignores them.
         tx.add(new ReplicasDisplaced(id, Set.of(previous.directoryId(), node.directoryId()), displaced));

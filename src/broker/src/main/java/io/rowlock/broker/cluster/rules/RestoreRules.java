@@ -1,20 +1,19 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.HistoryMark;
-import io.rowlock.broker.cluster.HistoryStanding;
-import io.rowlock.broker.cluster.HistoryWitness;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.Standby;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
-import io.rowlock.broker.cluster.rules.MetadataChange.HistoryStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
+import io.rowlock.broker.cluster.rules.MetadataChange.TimelineStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,16 +34,16 @@ public final class RestoreRules {
     private final MetadataImage image;
     private final boolean imageWins;
     private final Map<PartitionId, StoredPartition> stored;
-    private final int epochsLost;
+    private final int epochsToSkip;
     private final Map<PartitionId, PartitionInfo> created = new LinkedHashMap<>();
     private final Set<UUID> reassigned = new HashSet<>();
 
-    private RestoreRules(MetadataTransaction tx, HistoryMark seen, HistoryStanding standing, MetadataImage image) {
+    private RestoreRules(MetadataTransaction tx, TimelinePosition seen, RollbackCheck standing, MetadataImage image) {
         this.tx = tx;
         this.image = image;
         this.imageWins = standing.isBehind(image);
         this.stored = tx.read().allPartitions();
-        this.epochsLost = standing.epochsLost(seen, image);
+        this.epochsToSkip = standing.epochsToSkip(seen, image);
     }
 
     /**
@@ -54,14 +53,14 @@ public final class RestoreRules {
      * @return the topics that cannot be written back, because other topics have their names now
      */
     public static List<String> reconcile(
-            MetadataTransaction tx, HistoryMark seen, HistoryStanding standing, HistoryWitness node) {
+            MetadataTransaction tx, TimelinePosition seen, RollbackCheck standing, LastSeenMetadata node) {
         if (!standing.continues(seen)) {
-            return startHistory(tx, seen, standing, node);
+            return startTimeline(tx, seen, standing, node);
         }
-        if (!standing.isSameHistory(seen)) {
+        if (!standing.isSameTimeline(seen)) {
             // Another node started the new history. This one may know of replicas that the other did not.
             RecoveryStatus status = tx.read().recoveryStatus();
-            if (status.anyRecovering() && seen.version() > status.placesKnownUntil()) {
+            if (status.anyRecovering() && seen.version() > status.assignmentsKnownUntil()) {
                 searchDirectories(
                         tx,
                         node,
@@ -74,12 +73,12 @@ public final class RestoreRules {
     }
 
     /** Like {@link #reconcile}, for a store that is known to lack what the node has seen. */
-    public static List<String> startHistory(
-            MetadataTransaction tx, HistoryMark seen, HistoryStanding standing, HistoryWitness node) {
+    public static List<String> startTimeline(
+            MetadataTransaction tx, TimelinePosition seen, RollbackCheck standing, LastSeenMetadata node) {
         return new RestoreRules(tx, seen, standing, node.image()).restore(seen, standing, node);
     }
 
-    private List<String> restore(HistoryMark seen, HistoryStanding standing, HistoryWitness node) {
+    private List<String> restore(TimelinePosition seen, RollbackCheck standing, LastSeenMetadata node) {
         List<String> nameTaken = restoreTopics();
         if (imageWins) {
             tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
@@ -91,11 +90,11 @@ public final class RestoreRules {
             all.add(next);
             return new StoredPartition(next, PartitionInfo.NO_LEADER);
         });
-        long version = standing.versionToGoOnFrom(seen);
-        tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + HistoryStanding.MARGIN));
-        long placesKnownUntil = standing.placesKnownUntil(image);
-        tx.add(new ProducerIdsAllocated(tx.read().nextProducerId() + HistoryStanding.PRODUCER_IDS_MARGIN));
-        tx.add(new HistoryStarted(List.of(standing.current(), seen), placesKnownUntil));
+        long version = standing.newTimelineBaseVersion(seen);
+        tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
+        long placesKnownUntil = standing.assignmentsKnownUntil(image);
+        tx.add(new ProducerIdsAllocated(tx.read().nextProducerId() + RollbackCheck.PRODUCER_IDS_MARGIN));
+        tx.add(new TimelineStarted(List.of(standing.current(), seen), placesKnownUntil));
         if (!all.isEmpty() && seen.version() > placesKnownUntil) {
             searchDirectories(tx, node, all);
         }
@@ -148,18 +147,19 @@ public final class RestoreRules {
         return new PartitionInfo(
                 p.index(),
                 PartitionInfo.NO_LEADER,
-                leaderEpoch + epochsLost + 1,
+                leaderEpoch + epochsToSkip + 1,
                 Math.max(p.partitionEpoch(), placement.partitionEpoch()) + 1,
                 placement.replicas(),
                 List.of(),
                 List.of(),
                 placement.addingReplicas(),
                 placement.removingReplicas(),
-                Standby.NONE);
+                EligibleLeaderReplicas.NONE);
     }
 
     /** Has every node that may hold records list its partition directories. */
-    private static void searchDirectories(MetadataTransaction tx, HistoryWitness node, List<PartitionInfo> partitions) {
+    private static void searchDirectories(
+            MetadataTransaction tx, LastSeenMetadata node, List<PartitionInfo> partitions) {
         Set<Integer> nodeIds = tx.read().nodes().serving();
         nodeIds.addAll(node.nodes());
         partitions.forEach(p -> nodeIds.addAll(p.replicas()));

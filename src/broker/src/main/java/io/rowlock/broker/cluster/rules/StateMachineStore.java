@@ -1,27 +1,27 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.AddPartitionsResult;
-import io.rowlock.broker.cluster.AlterConfigsResult;
-import io.rowlock.broker.cluster.ConfigChange;
-import io.rowlock.broker.cluster.CreateTopicResult;
-import io.rowlock.broker.cluster.DeleteTopicResult;
-import io.rowlock.broker.cluster.ElectionOutcome;
-import io.rowlock.broker.cluster.ElectionType;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.InSyncResult;
-import io.rowlock.broker.cluster.LeadershipStore;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.Reassignment;
-import io.rowlock.broker.cluster.ReassignmentResult;
-import io.rowlock.broker.cluster.Recovering;
-import io.rowlock.broker.cluster.RegistrationResult;
-import io.rowlock.broker.cluster.ReplicaCondition;
-import io.rowlock.broker.cluster.ReplicaReport;
-import io.rowlock.broker.cluster.WriteBatches;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
+import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReassignmentResult;
+import io.rowlock.broker.cluster.store.RecoveryAssignment;
+import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.cluster.store.WriteBatches;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,7 +87,7 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
-    public CompletionStage<Long> handOver(int nodeId, long brokerEpoch) {
+    public CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch) {
         return transact(Mode.ELECTION, tx -> FencingRules.beginShutdown(tx, nodeId, brokerEpoch));
     }
 
@@ -97,15 +97,15 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
-    public CompletionStage<Set<Integer>> deposeLapsed(int nodeId, long brokerEpoch) {
-        return transact(Mode.UNLOCKED, tx -> FencingRules.lapsed(tx.read().nodes(), nodeId, brokerEpoch))
+    public CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch) {
+        return transact(Mode.UNLOCKED, tx -> FencingRules.expired(tx.read().nodes(), nodeId, brokerEpoch))
                 .thenCompose(lapsed -> lapsed.isEmpty()
                         ? CompletableFuture.completedFuture(lapsed)
-                        : transact(Mode.ELECTION_ONCE, tx -> FencingRules.fenceLapsed(tx, nodeId, brokerEpoch)));
+                        : transact(Mode.ELECTION_ONCE, tx -> FencingRules.fenceExpired(tx, nodeId, brokerEpoch)));
     }
 
     @Override
-    public CompletionStage<Boolean> testifyRefused(int witness, long witnessEpoch, int peer, long peerEpoch) {
+    public CompletionStage<Boolean> reportConnectionRefused(int witness, long witnessEpoch, int peer, long peerEpoch) {
         // The report commits before the count, so that of two concurrent reporters at least one sees both.
         return run(Mode.UNLOCKED, tx -> FencingRules.reportRefusal(tx, witness, witnessEpoch, peer, peerEpoch))
                 .thenCompose(stored ->
@@ -118,11 +118,11 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
-    public CompletionStage<Integer> testifySilent(
+    public CompletionStage<Integer> reportUnresponsive(
             int witness, long witnessEpoch, int peer, long peerEpoch, Set<Integer> heard) {
-        return transact(Mode.UNLOCKED, tx -> SilenceRules.report(tx, witness, witnessEpoch, peer, peerEpoch, heard))
+        return transact(Mode.UNLOCKED, tx -> IsolationRules.report(tx, witness, witnessEpoch, peer, peerEpoch, heard))
                 .thenCompose(valid -> valid
-                        ? transactIfNeeded(Mode.ELECTION_ONCE, tx -> SilenceRules.moveLeaders(tx, peer))
+                        ? transactIfNeeded(Mode.ELECTION_ONCE, tx -> IsolationRules.moveLeaders(tx, peer))
                         : CompletableFuture.completedFuture(0));
     }
 
@@ -168,7 +168,7 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     // Partitions
 
     @Override
-    public CompletionStage<List<InSyncResult>> alterInSync(int nodeId, long brokerEpoch, List<InSyncChange> changes) {
+    public CompletionStage<List<IsrChangeResult>> alterIsr(int nodeId, long brokerEpoch, List<IsrChange> changes) {
         return WriteBatches.of(changes)
                 .submitForList(batch ->
                         transact(Mode.ELECTION_ONCE, tx -> LeadershipRules.alterIsr(tx, nodeId, brokerEpoch, batch)));
@@ -201,8 +201,8 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     // Recovery after a restore
 
     @Override
-    public CompletionStage<Recovering> recovering(int nodeId, long brokerEpoch) {
-        return transact(Mode.UNLOCKED, tx -> RecoveryRules.recovering(tx, nodeId, brokerEpoch));
+    public CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch) {
+        return transact(Mode.UNLOCKED, tx -> RecoveryRules.assignment(tx, nodeId, brokerEpoch));
     }
 
     @Override
@@ -211,7 +211,7 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
-    public CompletionStage<Void> report(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
+    public CompletionStage<Void> reportLogEnds(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
         // A node without news calls this each second, for hours if another node is missing.
         CompletionStage<Integer> elected = reports.isEmpty()
                 ? transactIfNeeded(Mode.ELECTION, RecoveryRules::electLeaders)

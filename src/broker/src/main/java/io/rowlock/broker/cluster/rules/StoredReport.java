@@ -1,8 +1,8 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.ReplicaReport;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**

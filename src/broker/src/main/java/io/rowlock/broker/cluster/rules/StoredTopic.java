@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.Map;
 import java.util.UUID;
 

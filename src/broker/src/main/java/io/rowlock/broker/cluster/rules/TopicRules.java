@@ -1,16 +1,16 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.AddPartitionsResult;
-import io.rowlock.broker.cluster.CreateTopicResult;
-import io.rowlock.broker.cluster.DeleteTopicResult;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsDeleted;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.NewTopic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

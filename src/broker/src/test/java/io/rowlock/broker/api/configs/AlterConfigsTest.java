@@ -259,7 +259,7 @@ class AlterConfigsTest {
                         "INVALID_REQUEST: Cannot update these configs dynamically: [num.partitions]",
                         "NONE");
         assertThat(cluster.topic("t").configs()).isEmpty();
-        assertThat(levels.inForce()).containsEntry("io.rowlock", Level.INFO);
+        assertThat(levels.effectiveLevels()).containsEntry("io.rowlock", Level.INFO);
     }
 
     @Test
@@ -289,7 +289,7 @@ class AlterConfigsTest {
         cluster.store.line = Line.HELD;
         List<IncrementalAlterConfigsResponse> answers =
                 cluster.connection(1).start(handler, request(resource(TOPIC, "t", op(SET, "retention.ms", "1"))));
-        cluster.time.advance(ConfigAlterer.ANSWER_MAX.minus(Duration.ofMillis(1)));
+        cluster.time.advance(ConfigAlterer.TIMEOUT.minus(Duration.ofMillis(1)));
         assertThat(answers).isEmpty();
         cluster.time.advance(Duration.ofMillis(1));
         assertThat(text(answers.get(0).responses().get(0))).startsWith("REQUEST_TIMED_OUT: ");
@@ -316,10 +316,10 @@ class AlterConfigsTest {
     void levelsOfLoggersChangeUntilTheyAreUnset() {
         assertThat(change(BROKER_LOGGER, "1", op(SET, "io.rowlock", "DEBUG"), op(SET, "root", "WARN")))
                 .isEqualTo("NONE");
-        assertThat(levels.inForce())
+        assertThat(levels.effectiveLevels())
                 .isEqualTo(Map.of("root", Level.WARN, "io.rowlock", Level.DEBUG, "io.rowlock.log", Level.DEBUG));
         assertThat(change(BROKER_LOGGER, "1", op(DELETE, "io.rowlock", null))).isEqualTo("NONE");
-        assertThat(levels.inForce()).containsEntry("io.rowlock", Level.WARN);
+        assertThat(levels.effectiveLevels()).containsEntry("io.rowlock", Level.WARN);
     }
 
     @ParameterizedTest
@@ -339,7 +339,7 @@ class AlterConfigsTest {
             String node, int operation, String logger, @Nullable String level, String message) {
         assertThat(change(BROKER_LOGGER, node, op(SET, "io.rowlock.log", "TRACE"), op(operation, logger, level)))
                 .startsWith(message);
-        assertThat(levels.inForce()).containsEntry("io.rowlock.log", Level.INFO);
+        assertThat(levels.effectiveLevels()).containsEntry("io.rowlock.log", Level.INFO);
     }
 
     // AlterConfigs

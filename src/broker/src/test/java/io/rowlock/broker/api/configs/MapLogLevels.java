@@ -11,7 +11,7 @@ public final class MapLogLevels implements LogLevels {
     private final ConcurrentMap<String, Level> own = new ConcurrentHashMap<>(Map.of(ROOT, Level.INFO));
 
     @Override
-    public Map<String, Level> inForce() {
+    public Map<String, Level> effectiveLevels() {
         Map<String, Level> levels = new ConcurrentHashMap<>();
         for (int i = 0; i < LOGGERS.length; i++) {
             for (int j = i; j < LOGGERS.length && !levels.containsKey(LOGGERS[i]); j++) {

@@ -2,9 +2,9 @@ package io.rowlock.broker.api.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.partition.FollowerSession;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.SimulatedPartitions;
+import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
@@ -40,17 +40,17 @@ class FollowerAcksTest {
                 .setPartitionMaxBytes(1_000);
         FetchRequest request = new FetchRequest()
                 .setTopics(List.of(new FetchTopic().setTopicId(TOPIC).setPartitions(List.of(asked))));
-        new FollowerAcks(sim.partitions()).take(new FollowerSession(2, 7, 0), request, 0, Runnable::run);
+        new FollowerAcks(sim.partitions()).process(new FollowerSession(2, 7, 0), request, 0, Runnable::run);
         return asked;
     }
 
     private ErrorCode answer(FetchPartition asked) {
-        FetchInterest interest = new FetchInterest(new SessionSlots(1, 1 << 20), Audience.REPLICAS);
-        FetchTarget target = interest.want(TOPIC, "", 0);
-        target.ask(asked);
+        FetchPartitionSet interest = new FetchPartitionSet(new FetchSessionQuota(1, 1 << 20), FetcherKind.REPLICAS);
+        CachedPartition target = interest.add(TOPIC, "", 0);
+        target.update(asked);
         target.resolve(sim.partitions());
-        FetchLimits limits = new FetchLimits(0, 1_000, FetchReader.REPLICA, any -> false, null);
-        return FetchPlan.of(List.of(target), limits).answers().get(0).error();
+        FetchLimits limits = new FetchLimits(0, 1_000, FetchVisibility.REPLICA, any -> false, null);
+        return FetchPlan.of(List.of(target), limits).results().get(0).error();
     }
 
     @Test

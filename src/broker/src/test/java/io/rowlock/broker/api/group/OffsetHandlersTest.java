@@ -3,22 +3,22 @@ package io.rowlock.broker.api.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestContext;
-import io.rowlock.broker.cluster.ClusterMetadata;
-import io.rowlock.broker.cluster.Endpoint;
 import io.rowlock.broker.cluster.FixedRandom;
-import io.rowlock.broker.cluster.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.ManualTime;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.NewTopic;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.InMemoryGroupStore;
-import io.rowlock.broker.group.LoneNode;
-import io.rowlock.broker.group.OffsetQuery;
-import io.rowlock.broker.group.SlotGrant;
+import io.rowlock.broker.group.SingleNodeCluster;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteGroupsRequest;
 import io.rowlock.protocol.message.DeleteGroupsResponse;
@@ -58,7 +58,7 @@ class OffsetHandlersTest {
     private final FixedRandom random = new FixedRandom();
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(time, random);
     private final InMemoryGroupStore groups = new InMemoryGroupStore(store, time);
-    private final ClusterMetadata metadata = new ClusterMetadata(store, time, time, Duration.ofMillis(100));
+    private final MetadataCache metadata = new MetadataCache(store, time, time, Duration.ofMillis(100));
     private final SimOwner owner = new SimOwner();
     private final GroupCoordinator coordinator = new GroupCoordinator(
             1, CoordinatorSettings.of(BrokerSettings.DEFAULTS), groups, List.of(owner), time, time, random);
@@ -188,7 +188,7 @@ class OffsetHandlersTest {
 
     @Test
     void aCommitWaitsForOneBatchOfALargeGroupDeletion() {
-        var unused = coordinator.start(new LoneNode(1, brokerEpoch));
+        var unused = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
         owner.runAll();
         List<String> ids = groupIds(2 * DeleteGroupsHandler.BATCH_SIZE + 1);
         ids.forEach(id -> startCommit(id, response -> {}));
@@ -230,7 +230,7 @@ class OffsetHandlersTest {
 
     @Test
     void aCoordinatorIsNotFoundWhereItHasLostTheSlot() {
-        CompletionStage<Void> started = coordinator.start(new LoneNode(1, brokerEpoch + 1));
+        CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch + 1));
         owner.runAll();
         assertThat(started).isCompleted();
         FindCoordinatorResponse answer = connection(1)
@@ -261,7 +261,7 @@ class OffsetHandlersTest {
     /** Another coordinator had heard of it, and kept an offset. */
     @Test
     void aFetchWaitsForTheNameOfATopicThatIsNew() {
-        CompletionStage<Void> started = coordinator.start(new LoneNode(1, brokerEpoch));
+        CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
         owner.runAll();
         assertThat(started).isCompleted();
         assertThat(fetch(2, withoutTopics).errorCode())
@@ -283,7 +283,7 @@ class OffsetHandlersTest {
     @ParameterizedTest
     @CsvSource({"2, UNKNOWN_TOPIC_OR_PARTITION", "9, UNKNOWN_TOPIC_OR_PARTITION", "10, UNKNOWN_TOPIC_ID"})
     void anOffsetOfATopicThatWasDeletedMeanwhileIsRefused(int version, ErrorCode error) {
-        CompletionStage<Void> started = coordinator.start(new LoneNode(1, brokerEpoch));
+        CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
         owner.runAll();
         assertThat(started).isCompleted();
         MetadataImage before = metadata.image();
@@ -300,7 +300,7 @@ class OffsetHandlersTest {
     @ParameterizedTest
     @CsvSource({"2, 1000, 0", "4, 1000, 0", "4, 2000, 1", "4, -1, 1", "4, 9223372036854775807, 1", "5, 1000, 1"})
     void aClientOfOldMaySayForHowLongAnOffsetIsKept(int version, long retentionMs, int left) {
-        CompletionStage<Void> started = coordinator.start(new LoneNode(1, brokerEpoch));
+        CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
         owner.runAll();
         assertThat(started).isCompleted();
         assertThat(commit(version, retentionMs)
@@ -313,7 +313,7 @@ class OffsetHandlersTest {
         time.advance(Duration.ofMillis(1_500));
         Map<Integer, Long> held = SlotGrant.epochs(join(groups.acquireSlots(1, brokerEpoch)));
         join(groups.expireOffsets(held, Duration.ofDays(7)));
-        assertThat(join(groups.fetchOffsets(List.of(new OffsetQuery("g", null))))
+        assertThat(join(groups.fetchOffsets(List.of(new CommittedOffsetQuery("g", null))))
                         .get(0))
                 .hasSize(left);
     }

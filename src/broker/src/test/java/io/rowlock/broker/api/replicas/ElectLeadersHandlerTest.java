@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.rowlock.broker.api.TestCluster;
-import io.rowlock.broker.cluster.Endpoint;
-import io.rowlock.broker.cluster.InSyncChange;
-import io.rowlock.broker.cluster.NodeRegistration;
-import io.rowlock.broker.cluster.PartitionId;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.TopicInfo;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.IsrChange;
+import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ElectLeadersRequest;
 import io.rowlock.protocol.message.ElectLeadersRequest.TopicPartitions;
@@ -85,15 +85,15 @@ class ElectLeadersHandlerTest {
         cluster.join(1, "client", "peer");
         cluster.time.advance(POLL);
         PartitionInfo now = cluster.topic(topic).partitions().get(0);
-        InSyncChange change = new InSyncChange(
+        IsrChange change = new IsrChange(
                 new PartitionId(created.id(), 0),
                 now.leaderEpoch(),
                 now.partitionEpoch(),
                 List.of(
-                        new InSyncChange.Member(2, InSyncChange.Member.UNCHECKED),
-                        new InSyncChange.Member(1, cluster.brokerEpoch(1))));
+                        new IsrChange.Member(2, IsrChange.Member.UNCHECKED),
+                        new IsrChange.Member(1, cluster.brokerEpoch(1))));
         cluster.store
-                .alterInSync(2, cluster.brokerEpoch(2), List.of(change))
+                .alterIsr(2, cluster.brokerEpoch(2), List.of(change))
                 .toCompletableFuture()
                 .join();
         cluster.time.advance(POLL);
@@ -221,7 +221,7 @@ class ElectLeadersHandlerTest {
     @Test
     void repeatsALongNameOnlyAsOftenAsThereIsRoom() {
         String longest = "x".repeat(Short.MAX_VALUE - "No such topic as ".length());
-        int fit = Reasons.BYTES_MAX / Short.MAX_VALUE;
+        int fit = ErrorMessageBudget.BYTES_MAX / Short.MAX_VALUE;
         List<Integer> oneTooMany = IntStream.rangeClosed(0, fit).boxed().toList();
         List<PartitionResult> results = only(elect(
                 2, PREFERRED, List.of(new TopicPartitions().setTopic(longest).setPartitions(oneTooMany))));

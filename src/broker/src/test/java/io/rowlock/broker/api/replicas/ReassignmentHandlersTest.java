@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestContext;
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
-import io.rowlock.broker.cluster.NewPartitions;
-import io.rowlock.broker.cluster.PartitionInfo;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
 import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsAssignment;

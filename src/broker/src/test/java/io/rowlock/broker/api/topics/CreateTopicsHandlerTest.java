@@ -5,12 +5,12 @@ import static org.assertj.core.groups.Tuple.tuple;
 
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
-import io.rowlock.broker.cluster.ForwardingStore;
-import io.rowlock.broker.cluster.MetadataDelta;
-import io.rowlock.broker.cluster.MetadataImage;
-import io.rowlock.broker.cluster.MetadataStore;
-import io.rowlock.broker.cluster.PartitionInfo;
-import io.rowlock.broker.cluster.UnknownOutcomes;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.ForwardingStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.UnknownOutcomes;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest;
@@ -473,7 +473,7 @@ class CreateTopicsHandlerTest {
         cluster.store.line = Line.ANSWER_LOST;
         create(topic("a", 3, 1));
         cluster.store.line = Line.WHOLE;
-        cluster.time.advance(UnknownOutcomes.KEPT);
+        cluster.time.advance(UnknownOutcomes.RETENTION);
         assertRefused(topic("a", 3, 1), ErrorCode.TOPIC_ALREADY_EXISTS, "Topic 'a' already exists.");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.groups.Tuple.tuple;
 
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
-import io.rowlock.broker.cluster.UnknownOutcomes;
+import io.rowlock.broker.cluster.store.UnknownOutcomes;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest;

@@ -1,0 +1,67 @@
+package io.rowlock.broker;
+
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.broker.config.BrokerSettings;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The broker settings in force: what was set at the node's start, under what the metadata says was set since. Any thread
+ * reads them; {@link #apply} is called by one at a time.
+ */
+final class DynamicBrokerSettings implements Supplier<BrokerSettings> {
+
+    private static final System.Logger LOG = System.getLogger(DynamicBrokerSettings.class.getName());
+
+    /** Hears of settings that changed. */
+    @FunctionalInterface
+    interface Listener {
+        void onChange(BrokerSettings before, BrokerSettings now);
+    }
+
+    private final BrokerSettings staticSettings;
+    private final int self;
+    private final Listener listener;
+    private volatile BrokerSettings current;
+
+    DynamicBrokerSettings(BrokerSettings atStart, int self, Listener listener) {
+        this.staticSettings = atStart;
+        this.self = self;
+        this.listener = listener;
+        this.current = atStart;
+        atStart.ineffective().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+    }
+
+    @Override
+    public BrokerSettings get() {
+        return current;
+    }
+
+    void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
+        BrokerOverrides overrides = delta.brokerOverrides();
+        if (overrides == null || next.brokerOverrides().equals(previous.brokerOverrides())) {
+            return;
+        }
+        BrokerSettings before = current;
+        BrokerSettings now = staticSettings.withUsable(
+                overrides,
+                self,
+                unusable -> LOG.log(
+                        System.Logger.Level.ERROR,
+                        "A broker setting of the metadata is not in force: {0}",
+                        unusable.getMessage()));
+        current = now;
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Broker settings set at run time: {0} for all nodes, {1} for this node",
+                overrides.allNodes(),
+                overrides.ofNode(self));
+        List<String> known = before.ineffective();
+        now.ineffective().stream()
+                .filter(warning -> !known.contains(warning))
+                .forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        listener.onChange(before, now);
+    }
+}

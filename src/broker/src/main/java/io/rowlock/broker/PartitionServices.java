@@ -1,0 +1,209 @@
+package io.rowlock.broker;
+
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.partition.LogStartOffsetManager;
+import io.rowlock.broker.partition.PartitionLogManager;
+import io.rowlock.broker.partition.PartitionOwner;
+import io.rowlock.broker.partition.ReplicaEnvironment;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.cleaner.CleanerSettings;
+import io.rowlock.broker.partition.cleaner.LogCleaner;
+import io.rowlock.broker.partition.isr.AlterPartitionManager;
+import io.rowlock.broker.partition.isr.LeaseMonitor;
+import io.rowlock.broker.partition.maintenance.Checkpointer;
+import io.rowlock.broker.partition.maintenance.IsrShrinkTask;
+import io.rowlock.broker.partition.maintenance.ProducerExpiryTask;
+import io.rowlock.broker.partition.maintenance.RetentionTask;
+import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.reporting.DirectoryContents;
+import io.rowlock.broker.partition.reporting.ProgressReporter;
+import io.rowlock.broker.partition.reporting.RecoveryReporter;
+import io.rowlock.broker.partition.reporting.ReplicaConditionReporter;
+import io.rowlock.broker.partition.reporting.RetentionReporter;
+import io.rowlock.broker.partition.storage.DiskReserve;
+import io.rowlock.broker.partition.storage.LogLoadingProgress;
+import io.rowlock.broker.partition.storage.SegmentFileDeleter;
+import io.rowlock.broker.partition.storage.UnsyncedAckGate;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The partitions of a node, and all that works on them beside requests: what opens, syncs, compacts, deletes and reports. */
+final class PartitionServices {
+
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
+    private static final int PRODUCERS_PER_PARTITION_MAX = 100_000;
+
+    private final BrokerSettings settings;
+    private final LogDirectory directory;
+    private final DiskReserve diskReserve;
+    private final ReplicaManager partitions;
+    private final Checkpointer checkpointer;
+    private final ProducerExpiryTask producerExpiry;
+    private final IsrShrinkTask isrShrinkTask;
+    private final LeaseMonitor leaseWatch;
+    private final SegmentFileDeleter files;
+    private final LogStartOffsetManager logStarts;
+    private final RetentionTask retention;
+    private final LogLoadingProgress openingProgress;
+    private final LogCleaner cleaner;
+    private final ProgressReporter progressReporter;
+    private final RecoveryReporter recoveryReporter;
+
+    PartitionServices(
+            Broker.Config config,
+            Broker.Ports ports,
+            Broker.Stores stores,
+            Broker.Lease standing,
+            BrokerThreads threads,
+            LogDirectory directory,
+            DynamicBrokerSettings liveSettings) {
+        this.settings = config.settings();
+        this.directory = directory;
+        MetadataStore store = stores.metadata();
+        Clock clock = ports.clock();
+        Scheduler scheduler = ports.scheduler();
+        this.openingProgress = new LogLoadingProgress(clock, scheduler);
+        PartitionLogManager logs = new PartitionLogManager(
+                directory,
+                threads.disk(),
+                config.diskThreads(),
+                new ProducerStateConfig(() -> liveSettings.get().producerIdExpirationMs(), PRODUCERS_PER_PARTITION_MAX),
+                openingProgress);
+        List<PartitionOwner> owners = threads.owners().stream()
+                .map(owner -> new PartitionOwner(owner, clock, scheduler, threads.shortTimers()))
+                .toList();
+        this.diskReserve = new DiskReserve(
+                directory.disk(), directory.root(), config.diskReserveBytes(), clock, scheduler, threads.diskMonitor());
+        PartitionConfigMapper meanings = new PartitionConfigMapper(liveSettings, config.durability());
+        this.files = new SegmentFileDeleter(scheduler, threads.disk());
+        this.logStarts = new LogStartOffsetManager(logs, threads.disk(), files);
+        this.leaseWatch =
+                new LeaseMonitor(standing.leaseHeld(), standing.brokerEpoch(), this::leaseRestored, scheduler);
+        ReplicaEnvironment environment = new ReplicaEnvironment(
+                config.nodeId(),
+                threads.syncs(),
+                diskReserve,
+                leaseWatch,
+                new AlterPartitionManager(config.nodeId(), standing.brokerEpoch(), stores.leadership(), scheduler),
+                new ReplicaConditionReporter(
+                        config.nodeId(), standing.brokerEpoch(), stores.leadership(), clock, scheduler),
+                logStarts,
+                new ReplicaMetrics(),
+                new UnsyncedAckGate(directory, config.durability(), threads.disk()));
+        this.partitions = new ReplicaManager(environment, owners, logs, meanings::partitionSettings);
+        this.checkpointer = new Checkpointer(partitions, logs, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
+        this.producerExpiry = new ProducerExpiryTask(partitions, scheduler);
+        this.isrShrinkTask = new IsrShrinkTask(
+                partitions, () -> liveSettings.get().replication().lagTimeMax(), scheduler);
+        this.retention = new RetentionTask(
+                partitions,
+                directory,
+                logStarts,
+                clock,
+                scheduler,
+                threads.readers(),
+                new RetentionReporter(partitions, store, clock),
+                settings.logRetentionCheckInterval());
+        this.cleaner = new LogCleaner(
+                partitions,
+                logs,
+                files,
+                () -> cleanerSettings(liveSettings.get()),
+                clock,
+                scheduler,
+                ports.random(),
+                threads.cleaners());
+        this.progressReporter = new ProgressReporter(partitions, store, clock, scheduler);
+        this.recoveryReporter = new RecoveryReporter(
+                config.nodeId(), standing.brokerEpoch(), partitions, stores.leadership(), clock, scheduler);
+    }
+
+    private static CleanerSettings cleanerSettings(BrokerSettings settings) {
+        BrokerSettings.CleanerValues values = settings.cleaner();
+        return new CleanerSettings(
+                values.threads(),
+                values.keyBytesMax(),
+                values.keyLoadFactor(),
+                values.bufferBytes(),
+                values.bytesPerSecondMax(),
+                Duration.ofMillis(values.backoffMs()));
+    }
+
+    private void leaseRestored() {
+        isrShrinkTask.checkNow();
+    }
+
+    ReplicaManager partitions() {
+        return partitions;
+    }
+
+    /** To be told of the metadata after the partitions. */
+    RecoveryReporter recoveryReporter() {
+        return recoveryReporter;
+    }
+
+    DiskReserve diskReserve() {
+        return diskReserve;
+    }
+
+    LogStartOffsetManager logStarts() {
+        return logStarts;
+    }
+
+    DirectoryContents contents() {
+        return new DirectoryContents(partitions, directory);
+    }
+
+    void read(MetricSink sink) {
+        partitions.read(sink);
+        diskReserve.read(sink);
+        cleaner.read(sink);
+    }
+
+    /** Before the metadata is followed, which opens partitions. */
+    void startDiskMonitor() {
+        diskReserve.start();
+    }
+
+    /** Once the metadata is followed. */
+    void start() {
+        checkpointer.start();
+        producerExpiry.start();
+        isrShrinkTask.start();
+        retention.start(settings.logInitialTaskDelay());
+        openingProgress.start();
+        if (settings.cleaner().enabled()) {
+            cleaner.start();
+        }
+        progressReporter.start();
+    }
+
+    void settingsChanged(BrokerSettings before, BrokerSettings now) {
+        if (!now.cleaner().equals(before.cleaner())) {
+            cleaner.settingsChanged();
+        }
+    }
+
+    /** Closes the partitions; completes when the next start has nothing to recover. */
+    CompletionStage<Void> stop(long brokerEpoch) {
+        diskReserve.stop();
+        checkpointer.stop();
+        producerExpiry.stop();
+        isrShrinkTask.stop();
+        leaseWatch.stop();
+        retention.stop();
+        files.stop();
+        openingProgress.stop();
+        cleaner.stop();
+        progressReporter.stop();
+        recoveryReporter.stop();
+        return partitions.close(brokerEpoch);
+    }
+}

@@ -1,0 +1,46 @@
+package io.rowlock.broker.api.produce;
+
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.PartitionAppend;
+import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
+import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Knows which records are acknowledged only when other nodes have them, too. Thread-safe. */
+public final class ReplicationCheck {
+
+    private final Supplier<MetadataImage> image;
+
+    public ReplicationCheck(Supplier<MetadataImage> image) {
+        this.image = image;
+    }
+
+    /** Whether the answer to this request waits for any follower. */
+    public boolean waitsForFollowers(ProduceRequest request) {
+        if (request.acks() != PartitionAppend.ACKS_ALL) {
+            return false;
+        }
+        MetadataImage now = image.get();
+        for (TopicProduceData data : request.topicData()) {
+            TopicInfo topic = now.topic(data.topicId(), data.name());
+            if (topic != null && waitsForFollowers(topic, data.partitionData())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean waitsForFollowers(TopicInfo topic, List<PartitionProduceData> partitions) {
+        for (PartitionProduceData data : partitions) {
+            PartitionInfo partition = topic.partition(data.index());
+            if (partition != null && partition.inSyncReplicas().size() > 1) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

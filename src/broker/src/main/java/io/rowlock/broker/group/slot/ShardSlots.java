@@ -1,0 +1,98 @@
+package io.rowlock.broker.group.slot;
+
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.SlotGrant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+
+/** The slots of a shard: which are held, and under which epochs. Changed by the owner alone; {@link #state} may be read by all. */
+public final class ShardSlots {
+
+    private final Set<Integer> all;
+    private final Map<Integer, Long> epochs = new HashMap<>();
+    private final AtomicReferenceArray<SlotState> states = new AtomicReferenceArray<>(GroupSlots.COUNT);
+
+    /** @param all those of the shard, held or not */
+    public ShardSlots(Set<Integer> all) {
+        this.all = Set.copyOf(all);
+        for (int slot = 0; slot < GroupSlots.COUNT; slot++) {
+            states.set(slot, SlotState.LOADING);
+        }
+    }
+
+    public SlotState state(int slot) {
+        SlotState state = states.get(slot);
+        return state == null ? SlotState.NOT_HELD : state;
+    }
+
+    public @Nullable Long epoch(int slot) {
+        return epochs.get(slot);
+    }
+
+    /** The slots whose groups are loaded. */
+    public Set<Integer> served() {
+        Set<Integer> served = new HashSet<>(epochs.keySet());
+        served.removeIf(slot -> state(slot) != SlotState.HELD);
+        return served;
+    }
+
+    public Set<Integer> all() {
+        return all;
+    }
+
+    /** The slots that are held and whose groups are not loaded. */
+    public Set<Integer> toLoad() {
+        Set<Integer> loading = new HashSet<>(epochs.keySet());
+        loading.removeIf(slot -> state(slot) != SlotState.LOADING);
+        return loading;
+    }
+
+    public boolean isLoading() {
+        return all.stream().anyMatch(slot -> state(slot) == SlotState.LOADING);
+    }
+
+    /**
+     * Takes over what the node holds now. A slot that somebody else may have held meanwhile, even if nobody noticed, has to be
+     * loaded as any other that is new.
+     *
+     * @return the slots that were held, or might have been, and are not or have not been throughout
+     */
+    public Set<Integer> applyGrants(Map<Integer, SlotGrant> held) {
+        Set<Integer> lost = new HashSet<>();
+        for (int slot : all) {
+            SlotGrant grant = held.get(slot);
+            Long before = epochs.get(slot);
+            boolean interrupted = grant == null || before == null || !grant.continues(before);
+            if (interrupted && state(slot) != SlotState.NOT_HELD) {
+                lost.add(slot);
+            }
+            if (grant == null) {
+                markLost(Set.of(slot));
+            } else {
+                epochs.put(slot, grant.epoch());
+                if (interrupted) {
+                    states.set(slot, SlotState.LOADING);
+                }
+            }
+        }
+        return Collections.unmodifiableSet(lost);
+    }
+
+    public void markLoaded(Set<Integer> slots) {
+        for (int slot : slots) {
+            states.set(slot, SlotState.HELD);
+        }
+    }
+
+    public void markLost(Iterable<Integer> slots) {
+        for (int slot : slots) {
+            epochs.remove(slot);
+            states.set(slot, SlotState.NOT_HELD);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.rowlock.broker.partition.metrics;
+
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The traffic of every topic, told by topic as far as whoever stores it can bear: the first ones that are used have series of
+ * their own for as long as they exist, all others have one together, which goes on when one of them is deleted. Thread-safe.
+ */
+public final class TrafficByTopic {
+
+    static final int OWN_SERIES_MAX = 200;
+    /** No topic can have that name. */
+    static final String OTHERS = "(others)";
+
+    private final Map<UUID, TopicTraffic> topics = new ConcurrentHashMap<>();
+    /** Which of {@link #topics} have a series of their own, and which will never have one. Guarded by this. */
+    private final Set<UUID> own = new HashSet<>();
+
+    private final Set<UUID> aggregated = new HashSet<>();
+    /** Of those that were told together and are no more. */
+    private final TopicTraffic deleted = new TopicTraffic(OTHERS);
+
+    public TopicTraffic of(UUID topicId, String name) {
+        return topics.computeIfAbsent(topicId, id -> new TopicTraffic(name));
+    }
+
+    /** The topic is no more. */
+    public synchronized void remove(UUID topicId) {
+        TopicTraffic last = topics.remove(topicId);
+        if (last != null && !own.remove(topicId)) {
+            aggregated.remove(topicId);
+            deleted.add(last);
+        }
+    }
+
+    /** @param logBytes what each topic takes on the disk */
+    public synchronized void read(MetricSink sink, Map<UUID, Long> logBytes) {
+        TopicTraffic others = new TopicTraffic(OTHERS);
+        others.add(deleted);
+        long othersLogs = 0;
+        for (Map.Entry<UUID, TopicTraffic> each : topics.entrySet()) {
+            TopicTraffic traffic = each.getValue();
+            long logs = logBytes.getOrDefault(each.getKey(), 0L);
+            if (hasOwnSeries(each.getKey(), logs > 0 || traffic.hasTraffic())) {
+                emit(sink, traffic, logs);
+            } else {
+                others.add(traffic);
+                othersLogs += logs;
+            }
+        }
+        if (!aggregated.isEmpty() || others.hasTraffic()) {
+            emit(sink, others, othersLogs);
+        }
+    }
+
+    private boolean hasOwnSeries(UUID topicId, boolean used) {
+        if (used && !own.contains(topicId) && !aggregated.contains(topicId)) {
+            (own.size() < OWN_SERIES_MAX ? own : aggregated).add(topicId);
+        }
+        return own.contains(topicId);
+    }
+
+    private static void emit(MetricSink sink, TopicTraffic traffic, long logs) {
+        sink.value(BrokerMetrics.TOPIC_RECORDS_IN, traffic.recordsIn(), traffic.topic());
+        sink.value(BrokerMetrics.TOPIC_BYTES_IN, traffic.bytesIn(), traffic.topic());
+        sink.value(BrokerMetrics.TOPIC_BYTES_OUT, traffic.bytesOut(), traffic.topic());
+        sink.value(BrokerMetrics.TOPIC_LOG, logs, traffic.topic());
+    }
+}

@@ -1,0 +1,179 @@
+package io.rowlock.broker.replication;
+
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.ReplicaManager;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has the partitions of this node follow their leaders: reads from the metadata which follow whom, and keeps one {@link
+ * ReplicaFetcher} for each of those nodes. To be told of metadata after {@link ReplicaManager}. Thread-safe; does not block.
+ */
+public final class ReplicaFetcherManager {
+
+    /** Between two looks whether others have to be asked how this node stands. */
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
+
+    /** Whom a partition follows. */
+    private record FetchAssignment(Partition partition, int leader, int leaderEpoch) {}
+
+    private final ReplicaManager partitions;
+    private final FetcherContext context;
+    private final Map<UUID, SortedMap<Integer, FetchAssignment>> assignments = new TreeMap<>();
+    private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
+    /** Those to which a connection is kept in any case. */
+    private Set<Integer> watched = Set.of();
+
+    /** How many partitions follow each leader. */
+    private final Map<Integer, Integer> partitionCounts = new TreeMap<>();
+
+    private boolean stopped;
+
+    /** Follows nobody before it is told of metadata. */
+    public ReplicaFetcherManager(ReplicaManager partitions, FetcherContext world) {
+        this.partitions = partitions;
+        this.context = world;
+    }
+
+    /** Call once. */
+    public void start() {
+        context.scheduler().scheduleAligned(PROBE_INTERVAL, this::probePeersIfNeeded);
+    }
+
+    private void probePeersIfNeeded() {
+        synchronized (this) {
+            if (stopped) {
+                return;
+            }
+            start();
+            if (context.peers().needsMembershipProbe()) {
+                context.image().get().nodes().stream()
+                        .filter(node -> node.id() != context.nodeId() && node.isServing())
+                        .filter(node -> !fetchers.containsKey(node.id())
+                                && context.peers().needsConnection(node.id()))
+                        .forEach(node -> fetcher(node.id()).watch(true));
+                fetchers.values().forEach(ReplicaFetcher::probeMembership);
+            }
+        }
+    }
+
+    /** Follows the cluster from one image to the next. */
+    public synchronized void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
+        if (stopped) {
+            return;
+        }
+        if (delta.complete()) {
+            List.copyOf(assignments.keySet()).stream()
+                    .filter(topic -> next.topic(topic) == null)
+                    .forEach(topic -> updateAssignments(topic, new TreeMap<>()));
+        }
+        delta.deletedTopics().forEach(topic -> updateAssignments(topic, new TreeMap<>()));
+        delta.topics().forEach(topic -> updateAssignments(topic.id(), assignmentsOf(topic)));
+        if (!delta.nodes().isEmpty()) {
+            watch(next);
+        }
+        delta.nodes().forEach(node -> reconnectTo(node, previous.node(node.id())));
+        fetchers.entrySet().removeIf(each -> {
+            int node = each.getKey();
+            if (partitionCounts.containsKey(node) || watched.contains(node)) {
+                return false;
+            }
+            if (context.peers().needsConnection(node)) {
+                each.getValue().watch(true);
+                return false;
+            }
+            each.getValue().close();
+            return true;
+        });
+    }
+
+    private void watch(MetadataImage now) {
+        Set<Integer> before = watched;
+        watched = WatchedPeers.of(context.nodeId(), now);
+        before.stream()
+                .filter(node -> !watched.contains(node))
+                .map(fetchers::get)
+                .filter(Objects::nonNull)
+                .forEach(fetcher -> fetcher.watch(false));
+        watched.stream()
+                .filter(node -> !before.contains(node))
+                .forEach(node -> fetcher(node).watch(true));
+    }
+
+    private ReplicaFetcher fetcher(int node) {
+        return fetchers.computeIfAbsent(node, id -> new ReplicaFetcher(id, context));
+    }
+
+    private void reconnectTo(NodeInfo node, @Nullable NodeInfo before) {
+        ReplicaFetcher fetcher = fetchers.get(node.id());
+        if (fetcher != null && before != null && before.brokerEpoch() != node.brokerEpoch()) {
+            fetcher.reconnect();
+        }
+    }
+
+    private SortedMap<Integer, FetchAssignment> assignmentsOf(TopicInfo topic) {
+        SortedMap<Integer, FetchAssignment> found = new TreeMap<>();
+        for (PartitionInfo info : topic.partitions()) {
+            boolean follows = info.replicas().contains(context.nodeId())
+                    && info.leader() != context.nodeId()
+                    && info.leader() != PartitionInfo.NO_LEADER
+                    && !info.offlineReplicas().contains(context.nodeId());
+            Partition partition =
+                    follows ? partitions.find(topic.id(), "", info.index()).partition() : null;
+            if (partition != null) {
+                found.put(info.index(), new FetchAssignment(partition, info.leader(), info.leaderEpoch()));
+            }
+        }
+        return found;
+    }
+
+    private void updateAssignments(UUID topic, SortedMap<Integer, FetchAssignment> now) {
+        @Nullable
+        SortedMap<Integer, FetchAssignment> known =
+                now.isEmpty() ? assignments.remove(topic) : assignments.put(topic, now);
+        SortedMap<Integer, FetchAssignment> before = known == null ? new TreeMap<>() : known;
+        before.forEach((index, course) -> {
+            if (!course.equals(now.get(index))) {
+                removePartition(new PartitionId(topic, index), course);
+            }
+        });
+        now.forEach((index, course) -> {
+            if (!course.equals(before.get(index))) {
+                addPartition(new PartitionId(topic, index), course);
+            }
+        });
+    }
+
+    private void addPartition(PartitionId id, FetchAssignment course) {
+        partitionCounts.merge(course.leader(), 1, Integer::sum);
+        fetcher(course.leader()).follow(id, course.partition(), course.leaderEpoch());
+    }
+
+    private void removePartition(PartitionId id, FetchAssignment course) {
+        partitionCounts.computeIfPresent(course.leader(), (leader, count) -> count == 1 ? null : count - 1);
+        ReplicaFetcher fetcher = fetchers.get(course.leader());
+        if (fetcher != null) {
+            fetcher.unfollow(id);
+        }
+    }
+
+    /** Follows nobody any more; what partitions were handed already they may still write. */
+    public synchronized void stop() {
+        stopped = true;
+        fetchers.values().forEach(ReplicaFetcher::close);
+        fetchers.clear();
+    }
+}

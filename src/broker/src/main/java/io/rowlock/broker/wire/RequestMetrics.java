@@ -1,0 +1,171 @@
+package io.rowlock.broker.wire;
+
+import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.LatencyHistogram;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.ports.Clock;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** What all listeners of a node were asked, how long it took, and which errors they told. Thread-safe. */
+public final class RequestMetrics {
+
+    private static final System.Logger LOG = System.getLogger(RequestMetrics.class.getName());
+
+    /** What a request returns that is not timed. */
+    static final long NOT_TIMED = 0;
+
+    /** A clock takes longer to read than a counter: of what comes by the thousand only some is timed. */
+    private static final int TIMED_ONE_IN = 16;
+
+    private final Map<ListenerKind, Api[]> byListener = new EnumMap<>(ListenerKind.class);
+    private final Clock clock;
+    /** Null where nobody wants to know. */
+    private volatile @Nullable RequestTrace trace;
+
+    public RequestMetrics(Clock clock) {
+        this.clock = clock;
+        int ids = 0;
+        for (ApiKey key : ApiKey.values()) {
+            ids = Math.max(ids, key.id() + 1);
+        }
+        for (ListenerKind kind : ListenerKind.values()) {
+            Api[] all = new Api[ids];
+            for (ApiKey key : ApiKey.values()) {
+                all[key.id()] = new Api(key);
+            }
+            byListener.put(kind, all);
+        }
+    }
+
+    /** Those of one API on one kind of listener. */
+    Api of(ListenerKind kind, ApiKey key) {
+        return Objects.requireNonNull(byListener.get(kind))[key.id()];
+    }
+
+    /** Has {@code listener} hear of requests from now on. */
+    public void trace(RequestTrace listener) {
+        trace = listener;
+    }
+
+    /** Tells of every API that was asked for. */
+    public void read(MetricSink sink) {
+        byListener.forEach((kind, all) -> {
+            for (Api api : all) {
+                if (api != null) {
+                    api.read(sink, kind.name().toLowerCase(Locale.ROOT));
+                }
+            }
+        });
+    }
+
+    /**
+     * Of the requests of one API that are timed.
+     *
+     * @param work from their arrival to their answer, but for {@code waits}
+     * @param waits of those for which there was nothing to do for some time
+     */
+    private record Times(LatencyHistogram work, LatencyHistogram waits) {}
+
+    /** The requests of one API. */
+    final class Api {
+        private final ApiKey key;
+        private final boolean frequent;
+        private final LongAdder requests = new LongAdder();
+        private final Map<ErrorCode, LongAdder> errors = new ConcurrentHashMap<>();
+        /** Null until there is a first one: most APIs are never asked for. */
+        private volatile @Nullable Times times;
+
+        Api(ApiKey key) {
+            this.key = key;
+            this.frequent = key == ApiKey.PRODUCE || key == ApiKey.FETCH;
+        }
+
+        /** A request came; returns what {@link #onResponse} needs. Clients number their requests one after the other. */
+        long onRequest(int correlationId) {
+            requests.increment();
+            if (frequent && correlationId % TIMED_ONE_IN != 0) {
+                return NOT_TIMED;
+            }
+            return now();
+        }
+
+        /** The time of the clock, but never {@link #NOT_TIMED}. */
+        long now() {
+            long now = clock.monotonicNanos();
+            return now == NOT_TIMED ? 1 : now;
+        }
+
+        /** @param waitedNanos for how long there was nothing to do for it since it came */
+        void onResponse(long cameAtNanos, long waitedNanos, RequestContext request) {
+            if (cameAtNanos != NOT_TIMED) {
+                long nanos = clock.monotonicNanos() - cameAtNanos;
+                Times all = times();
+                all.work().add(nanos - waitedNanos);
+                if (waitedNanos > 0) {
+                    all.waits().add(waitedNanos);
+                }
+                RequestTrace listener = trace;
+                if (listener != null) {
+                    notifyTrace(listener, request, nanos);
+                }
+            }
+        }
+
+        /** Nobody who only listens may keep an answer from its client, or take down whose thread this is. */
+        private void notifyTrace(RequestTrace listener, RequestContext request, long nanos) {
+            try {
+                listener.answered(key, request, clock.wallMillis(), nanos);
+            } catch (RuntimeException | Error e) {
+                trace = null;
+                LOG.log(System.Logger.Level.WARNING, "Requests are traced no longer, because that fails", e);
+            }
+        }
+
+        private Times times() {
+            Times known = times;
+            return known == null ? makeTimes() : known;
+        }
+
+        private synchronized Times makeTimes() {
+            Times known = times;
+            if (known == null) {
+                known = new Times(new LatencyHistogram(), new LatencyHistogram());
+                times = known;
+            }
+            return known;
+        }
+
+        /** An answer tells so many times of {@code code}. */
+        void onErrors(short code, int times) {
+            errors.computeIfAbsent(ErrorCode.forCode(code), any -> new LongAdder())
+                    .add(times);
+        }
+
+        private void read(MetricSink sink, String listener) {
+            long count = requests.sum();
+            if (count == 0) {
+                return;
+            }
+            sink.value(BrokerMetrics.REQUESTS, count, listener, key.apiName());
+            errors.forEach((error, told) ->
+                    sink.value(BrokerMetrics.REQUEST_ERRORS, told.sum(), listener, key.apiName(), error.name()));
+            Times known = times;
+            if (known != null) {
+                sink.histogram(BrokerMetrics.REQUEST_TIMES, known.work(), listener, key.apiName());
+                if (known.waits().totalSeconds() > 0) {
+                    sink.histogram(BrokerMetrics.REQUEST_WAITS, known.waits(), listener, key.apiName());
+                }
+            }
+        }
+    }
+}

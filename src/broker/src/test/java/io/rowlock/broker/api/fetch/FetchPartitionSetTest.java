@@ -1,0 +1,64 @@
+package io.rowlock.broker.api.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class FetchPartitionSetTest {
+
+    private final FetchPartitionSet interest = new FetchPartitionSet(new FetchSessionQuota(1, 1 << 20));
+    private final CachedPartition target = interest.add(new UUID(1, 1), "", 0);
+    private final AtomicInteger wakes = new AtomicInteger();
+
+    @Test
+    void whatChangesBetweenTheLookAndTheWaitWakesAtOnce() {
+        assertThat(interest.pending()).containsExactly(target);
+        interest.markIdle(target);
+        notified(target);
+        interest.awaitChange(wakes::incrementAndGet);
+        assertThat(wakes).hasValue(1);
+    }
+
+    @Test
+    void whatChangesWhileSomebodyWaitsWakesAndNobodyElseIsCalled() {
+        interest.awaitChange(wakes::incrementAndGet);
+        assertThat(wakes).hasValue(0);
+        notified(target);
+        assertThat(wakes).hasValue(1);
+        interest.awaitChange(null);
+        notified(target);
+        assertThat(wakes).hasValue(1);
+        interest.pending();
+        interest.awaitChange(wakes::incrementAndGet);
+        assertThat(wakes).hasValue(1);
+    }
+
+    @Test
+    void aPartitionTakesNoMoreOfTheHeapThanItCountsFor() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        int partitions = 10_000;
+        want(partitions);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        FetchPartitionSet kept = want(partitions);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertThat(kept.size()).isEqualTo(partitions);
+        assertThat(allocated / partitions).isLessThanOrEqualTo(FetchSessionQuota.PARTITION_BYTES);
+    }
+
+    private void notified(CachedPartition changed) {
+        interest.onChanged(changed);
+        interest.wake();
+    }
+
+    private static FetchPartitionSet want(int partitions) {
+        FetchPartitionSet many = new FetchPartitionSet(new FetchSessionQuota(1, 1));
+        for (int i = 0; i < partitions; i++) {
+            many.add(new UUID(1, 1), "", i);
+        }
+        return many;
+    }
+}

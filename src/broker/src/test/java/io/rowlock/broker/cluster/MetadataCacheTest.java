@@ -1,0 +1,271 @@
+package io.rowlock.broker.cluster;
+
+import static io.rowlock.broker.cluster.ShortLease.node;
+import static io.rowlock.broker.cluster.store.MetadataStoreContract.topic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.FaultyStore;
+import io.rowlock.broker.cluster.store.ForwardingStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class MetadataCacheTest {
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final ManualTime time = new ManualTime();
+    private final InMemoryMetadataStore cluster = new InMemoryMetadataStore(time, new FixedRandom());
+    private final FaultyStore store = new FaultyStore(cluster);
+    private final MetadataCache metadata = new MetadataCache(store, time, time, POLL);
+
+    private long register() {
+        return ((RegistrationResult.Registered) Wait.result(cluster.register(node(1, new UUID(1, 1))))).version();
+    }
+
+    private void create(String name) {
+        Wait.result(cluster.createTopics(List.of(topic(name, List.of(List.of(1))))));
+    }
+
+    @Test
+    void isEmptyBeforeTheFirstAnswerAndWholeAfterIt() {
+        register();
+        create("a");
+        assertThat(metadata.image()).isSameAs(MetadataImage.EMPTY);
+        metadata.start();
+        assertThat(metadata.image().topic("a")).isNotNull();
+        assertThat(metadata.image().node(1)).isNotNull();
+    }
+
+    @Test
+    void followsEveryChangeInOrderAndTellsItsListeners() {
+        List<String> heard = new ArrayList<>();
+        metadata.addListener((previous, next, delta) -> {
+            assertThat(metadata.image()).isSameAs(next);
+            heard.add(previous.version() + "->" + next.version() + (delta.complete() ? " whole" : ""));
+        });
+        long first = register();
+        metadata.start();
+        create("a");
+        create("b");
+        assertThat(heard)
+                .containsExactly(
+                        "0->" + first + " whole", first + "->" + (first + 1), (first + 1) + "->" + (first + 2));
+        time.advance(POLL.multipliedBy(5));
+        assertThat(heard).hasSize(3);
+    }
+
+    @Test
+    void asksAgainAfterAnErrorOfThisMachine() {
+        metadata.start();
+        store.breakOnce();
+        time.advance(POLL);
+        create("a");
+        time.advance(POLL);
+        assertThat(metadata.image().topic("a")).isNotNull();
+    }
+
+    @Test
+    void pollsWhereNobodyHints() {
+        metadata.start();
+        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(10);
+    }
+
+    @Test
+    void pollsRarelyForAsLongAsChangesAreAnnounced() {
+        Duration rare = POLL.multipliedBy(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
+        metadata.start();
+        assertThat(questionsWhile(() -> metadata.setNotificationsActive(true)))
+                .as("for what changed before anybody listened")
+                .isEqualTo(1);
+        assertThat(questionsWhile(() -> time.advance(rare.multipliedBy(3)))).isEqualTo(3);
+        assertThat(questionsWhile(() -> metadata.setNotificationsActive(false))).isEqualTo(1);
+        assertThat(questionsWhile(() -> time.advance(rare))).isEqualTo(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
+    }
+
+    @Test
+    void anAnnouncedChangeThatCouldNotBeReadIsAskedForAgainSoon() {
+        register();
+        metadata.start();
+        metadata.setNotificationsActive(true);
+        store.cut();
+        create("a");
+        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(3)))).isEqualTo(3);
+        store.heal();
+        time.advance(POLL);
+        assertThat(metadata.image().topic("a")).isNotNull();
+        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(1);
+    }
+
+    private int questionsWhile(Runnable something) {
+        int before = store.questions;
+        something.run();
+        return store.questions - before;
+    }
+
+    @Test
+    void asksOnceMoreWhenHintedDuringAQuestion() {
+        register();
+        metadata.start();
+        store.hold();
+        create("a"); // hinted: asked, and the answer held
+        int asked = store.questions;
+        create("b");
+        create("c");
+        assertThat(store.questions).isEqualTo(asked);
+        assertThat(metadata.image().topic("a")).isNull();
+        store.release();
+        assertThat(metadata.image().topics()).hasSize(3);
+        assertThat(store.questions).isEqualTo(asked + 1);
+    }
+
+    @Test
+    void goesOnAfterAnOutageWithoutABusyLoop() {
+        register();
+        metadata.start();
+        store.cut();
+        int before = store.questions;
+        time.advance(POLL.multipliedBy(50));
+        assertThat(store.questions - before).isEqualTo(50);
+        create("a");
+        assertThat(metadata.image().topic("a")).isNull();
+        store.heal();
+        time.advance(POLL);
+        assertThat(metadata.image().topic("a")).isNotNull();
+    }
+
+    /** Whoever creates a topic while it is being told waits, as it must, until the last listener has it. */
+    @Test
+    void aVersionIsAwaitedUntilAllListenersHaveHeardOfIt() {
+        List<CompletableFuture<Void>> meanwhile = new ArrayList<>();
+        metadata.addListener((previous, next, delta) -> {
+            CompletableFuture<Void> awaited =
+                    metadata.awaitVersion(next.version()).toCompletableFuture();
+            assertThat(awaited).isNotDone();
+            meanwhile.add(awaited);
+        });
+        register();
+        metadata.start();
+        create("a");
+        assertThat(meanwhile)
+                .hasSize(2)
+                .allSatisfy(awaited -> assertThat(awaited).isCompleted());
+    }
+
+    @Test
+    void awaitedVersionsCompleteWhenTheyAreThereAndNotBefore() {
+        long version = register();
+        CompletionStage<Void> first = metadata.awaitVersion(version);
+        assertThat(first.toCompletableFuture()).isDone(); // asked at once
+        store.hold();
+        CompletionStage<Void> next = metadata.awaitVersion(version + 1);
+        CompletionStage<Void> afterNext = metadata.awaitVersion(version + 2);
+        store.release();
+        assertThat(next.toCompletableFuture()).isNotDone();
+        metadata.start();
+        create("a");
+        assertThat(next.toCompletableFuture()).isCompleted();
+        assertThat(afterNext.toCompletableFuture()).isNotDone();
+        create("b");
+        assertThat(afterNext.toCompletableFuture()).isCompleted();
+    }
+
+    @Test
+    void aListenerThatFailsHindersNeitherTheNextNorTheImage() {
+        List<Long> heard = new ArrayList<>();
+        metadata.addListener((previous, next, delta) -> {
+            throw new IllegalStateException("as a test");
+        });
+        metadata.addListener((previous, next, delta) -> {
+            throw new LinkageError("as a test");
+        });
+        metadata.addListener((previous, next, delta) -> heard.add(next.version()));
+        long version = register();
+        metadata.start();
+        create("a");
+        assertThat(heard).containsExactly(version, version + 1);
+        assertThat(metadata.image().version()).isEqualTo(version + 1);
+    }
+
+    @Test
+    void neverGoesBack() {
+        register();
+        create("a");
+        metadata.start();
+        MetadataImage image = metadata.image();
+        MetadataCache follower = new MetadataCache(new Rewound(cluster, time), time, time, POLL);
+        follower.start();
+        assertThat(follower.image().version()).isEqualTo(image.version());
+        time.advance(POLL.multipliedBy(3));
+        assertThat(follower.image().topic("a")).isNotNull();
+    }
+
+    @Test
+    void asksAgainAfterAnAnswerThatMakesNoSense() {
+        register();
+        create("a");
+        PartitionInfo unheardOf = new PartitionInfo(0, 1, 0, 0, List.of(1), List.of(1));
+        boolean[] asked = {false};
+        MetadataCache follower = new MetadataCache(
+                new ForwardingStore(cluster) {
+                    @Override
+                    public CompletionStage<MetadataDelta> changesSince(long version) {
+                        if (asked[0]) {
+                            return super.changesSince(version);
+                        }
+                        asked[0] = true;
+                        Map<UUID, List<PartitionInfo>> partitions = Map.of(new UUID(9, 9), List.of(unheardOf));
+                        return CompletableFuture.completedFuture(
+                                new MetadataDelta(1, false, "c", List.of(), List.of(), Set.of(), partitions, null));
+                    }
+                },
+                time,
+                time,
+                POLL);
+        follower.start();
+        assertThat(follower.image()).isSameAs(MetadataImage.EMPTY);
+        time.advance(POLL);
+        assertThat(follower.image().topic("a")).isNotNull();
+    }
+
+    /** Shows the cluster first, and then one that is older, as a restored database would. */
+    private static final class Rewound extends ForwardingStore {
+        private final MetadataStore restored;
+        private boolean asked;
+
+        Rewound(MetadataStore store, ManualTime time) {
+            super(store);
+            this.restored = new InMemoryMetadataStore(time, new FixedRandom());
+        }
+
+        @Override
+        public CompletionStage<MetadataDelta> changesSince(long version) {
+            CompletionStage<MetadataDelta> answer = (asked ? restored : store).changesSince(version);
+            asked = true;
+            return answer;
+        }
+    }
+
+    @Test
+    void asksNothingAfterItWasClosed() {
+        metadata.start();
+        metadata.close();
+        int before = store.questions;
+        time.advance(POLL.multipliedBy(5));
+        create("a");
+        assertThat(store.questions).isEqualTo(before);
+    }
+}

@@ -1,0 +1,23 @@
+package io.rowlock.broker.group.slot;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.rowlock.ports.SingleThreadOwner;
+import io.rowlock.testkit.SimClock;
+import io.rowlock.testkit.SimScheduler;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class SlotStoreClientTest {
+
+    /** Metadata goes on to tell of nodes after the node's own groups have ended. */
+    @Test
+    void nothingIsAskedOfAnOwnerThatIsGone() {
+        SimClock clock = new SimClock();
+        SingleThreadOwner owner = new SingleThreadOwner("gone", Duration.ZERO, thrown -> {});
+        SlotStoreClient line = new SlotStoreClient(owner, clock, new SimScheduler(clock));
+        line.close();
+        owner.close();
+        assertThatCode(() -> line.run(() -> {})).doesNotThrowAnyException();
+    }
+}

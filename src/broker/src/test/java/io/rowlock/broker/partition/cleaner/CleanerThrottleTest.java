@@ -1,0 +1,48 @@
+package io.rowlock.broker.partition.cleaner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.testkit.SimClock;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class CleanerThrottleTest {
+
+    private final SimClock clock = new SimClock();
+    private double bytesPerSecond = 1000;
+    private final CleanerThrottle throttle = new CleanerThrottle(clock, () -> bytesPerSecond);
+
+    @Test
+    void pausesForAsLongAsTheBytesMayTake() {
+        assertThat(throttle.pause()).isZero();
+        throttle.record(500);
+        throttle.record(1000);
+        assertThat(throttle.pause()).isEqualTo(Duration.ofMillis(1500));
+        clock.advance(Duration.ofMillis(1499));
+        assertThat(throttle.pause()).isEqualTo(Duration.ofMillis(1));
+        clock.advance(Duration.ofMillis(1));
+        assertThat(throttle.pause()).isZero();
+    }
+
+    @Test
+    void timeInWhichNothingWasHandledIsNotSavedUp() {
+        clock.advance(Duration.ofDays(1));
+        throttle.record(1000);
+        assertThat(throttle.pause()).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aRateThatChangesHoldsForWhatIsOwed() {
+        bytesPerSecond = 1;
+        throttle.record(1 << 20);
+        assertThat(throttle.pause()).isEqualTo(Duration.ofSeconds(1 << 20));
+        bytesPerSecond = 1 << 20;
+        assertThat(throttle.pause()).isEqualTo(Duration.ofSeconds(1));
+        bytesPerSecond = Double.MAX_VALUE;
+        clock.advance(Duration.ofNanos(1));
+        assertThat(throttle.pause()).isZero();
+        throttle.record(1 << 20);
+        clock.advance(Duration.ofNanos(1));
+        assertThat(throttle.pause()).isZero();
+    }
+}

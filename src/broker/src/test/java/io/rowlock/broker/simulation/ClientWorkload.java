@@ -1,0 +1,110 @@
+package io.rowlock.broker.simulation;
+
+import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Producers and consumers of all partitions; what they were told must be so, and in the end everything of it must be there. */
+final class ClientWorkload implements Invariant {
+    private static final int COMMITTERS = 3;
+    private static final int PAUSE_MILLIS_MIN = 100;
+    private static final int PAUSE_MILLIS_MAX = 500;
+
+    private final SimCluster cluster;
+    private final SimWorld world;
+    private final ClientHistory history;
+    private final List<SimProducer> producers = new ArrayList<>();
+    private final List<SimConsumer> consumers = new ArrayList<>();
+    private final List<SimCommitter> committers = new ArrayList<>();
+
+    ClientWorkload(SimCluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world;
+        this.history = new ClientHistory(cluster);
+    }
+
+    void start() {
+        for (int partition = 0; partition < cluster.topic.partitions(); partition++) {
+            for (boolean acksAll : List.of(true, false)) {
+                String name = acksAll ? "all" : "one";
+                int pauseMillis = PAUSE_MILLIS_MIN + world.random.nextInt(PAUSE_MILLIS_MAX - PAUSE_MILLIS_MIN);
+                SimProducer producer = new SimProducer(
+                        cluster, history, client("producer-" + name, partition), name, partition, acksAll, pauseMillis);
+                producers.add(producer);
+                producer.start();
+            }
+            SimConsumer consumer = new SimConsumer(world, history, client("consumer", partition), partition);
+            consumers.add(consumer);
+            consumer.start();
+        }
+        for (int i = 0; world.hasGroups && i < COMMITTERS; i++) {
+            SimCommitter committer =
+                    new SimCommitter(world, client("committer", i), cluster.nodes.size(), "group-" + i);
+            committers.add(committer);
+            committer.start();
+        }
+    }
+
+    private SimClient client(String name, int partition) {
+        return new SimClient(world, name + "-" + partition, cluster.nodes.size(), cluster.topic);
+    }
+
+    /** Has nothing new produced. */
+    void finish() {
+        producers.forEach(SimProducer::finish);
+        committers.forEach(SimCommitter::finish);
+    }
+
+    @Override
+    public boolean hasConverged(TopicInfo topic) {
+        return producers.stream()
+                        .allMatch(one -> one.isDone()
+                                || cluster.waitsForOperator(topic.partitions().get(one.partition())))
+                && committers.stream().allMatch(SimCommitter::isDone)
+                && topic.partitions().stream().allMatch(one -> cluster.waitsForOperator(one) || isRight(one));
+    }
+
+    private boolean isRight(PartitionInfo info) {
+        PartitionView view = cluster.view(info.leader(), info.index());
+        return view != null
+                && view.status() == PartitionView.Status.LEADING
+                && info.inSyncReplicas().size() == info.replicas().size()
+                && !info.isReassigning()
+                && history.readUntil(info.index()) == view.highWatermark()
+                && view.highWatermark() == view.leaderLog().endOffset();
+    }
+
+    @Override
+    public void reset(int partition) {
+        history.reset(partition);
+        consumers.forEach(SimConsumer::reset);
+    }
+
+    @Override
+    public void checkFinalState(TopicInfo topic) {
+        for (PartitionInfo info : topic.partitions()) {
+            if (cluster.waitsForOperator(info)) {
+                world.tally.count("partitions that wait for an operator");
+                continue;
+            }
+            PartitionView leader = cluster.view(info.leader(), info.index());
+            if (leader == null) {
+                throw new AssertionError("partition " + info.index() + " has no leader");
+            }
+            LogSnapshot log = leader.leaderLog();
+            TreeMap<Long, String> records = new TreeMap<>();
+            long from = log.startOffset();
+            while (from < log.endOffset()) {
+                ByteBuf bytes = ReplicaInvariants.read(log, from, log.endOffset());
+                Records.forEach(bytes, records::put);
+                from = records.lastKey() + 1;
+            }
+            history.verifyAgainst(info.index(), records);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.rowlock.broker.simulation;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** How often what happened. */
+final class EventCounts {
+    private final Map<String, Long> counts = new TreeMap<>();
+
+    void count(String what) {
+        count(what, 1);
+    }
+
+    void count(String what, long times) {
+        counts.merge(what, times, Long::sum);
+    }
+
+    long of(String what) {
+        return counts.getOrDefault(what, 0L);
+    }
+
+    void add(EventCounts other) {
+        other.counts.forEach(this::count);
+    }
+
+    @Override
+    public String toString() {
+        return counts.toString();
+    }
+}

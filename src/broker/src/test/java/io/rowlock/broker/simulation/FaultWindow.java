@@ -1,0 +1,70 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.testkit.SimRandom;
+import java.time.Duration;
+
+/** The time in which one kind of fault strikes a cluster, and what the fault needs for it. */
+final class FaultWindow {
+    /** How long a node is down, at most. */
+    static final int DOWN_MILLIS_MAX = 5_000;
+
+    final SimCluster cluster;
+    final SimWorld world;
+    /** Of this kind of fault alone. */
+    final SimRandom random;
+
+    private final Fault.Kind kind;
+    private boolean over;
+
+    FaultWindow(SimCluster cluster, Fault.Kind kind) {
+        this.cluster = cluster;
+        this.world = cluster.world;
+        this.random = world.chanceOf(kind.name());
+        this.kind = kind;
+    }
+
+    void begin() {
+        if (random.chance(kind.clustersPerMille())) {
+            next();
+        }
+    }
+
+    /** It strikes no more. What it broke may last a little longer. */
+    void end() {
+        over = true;
+    }
+
+    private void next() {
+        laterUnlessOver(2 * (int) kind.pause().toMillis(), () -> {
+            SimNode node = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
+            world.trace(() -> kind.name() + ", " + node);
+            kind.fault().strike(this, node);
+            next();
+        });
+    }
+
+    /** Any node but {@code node}. */
+    SimNode other(SimNode node) {
+        int count = cluster.nodes.size();
+        return cluster.nodes.get((cluster.nodes.indexOf(node) + 1 + random.nextInt(count - 1)) % count);
+    }
+
+    /** Starts a node that is down, after a while; where the trouble ends before, it is started then. */
+    void startLater(SimNode node) {
+        laterUnlessOver(DOWN_MILLIS_MAX, node::start);
+    }
+
+    /** Runs {@code task} after a while that chance decides, also when the trouble is over. */
+    void later(int millisMax, Runnable task) {
+        world.scheduler.schedule(Duration.ofMillis(1 + random.nextInt(millisMax)), task);
+    }
+
+    /** As {@link #later}, but not when the trouble is over by then. */
+    void laterUnlessOver(int millisMax, Runnable task) {
+        later(millisMax, () -> {
+            if (!over) {
+                task.run();
+            }
+        });
+    }
+}

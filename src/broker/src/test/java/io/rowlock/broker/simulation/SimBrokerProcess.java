@@ -1,0 +1,237 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.broker.Broker;
+import io.rowlock.broker.BrokerAccess;
+import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.configs.MapLogLevels;
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.membership.BrokerEpochFile;
+import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.UnsyncedTopics;
+import io.rowlock.ports.Clock;
+import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.SimProcess;
+import io.rowlock.testkit.SimRandom;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One process of a node: the engine put together as the application does it, on simulated ports. */
+@SuppressWarnings("FutureReturnValueIgnored") // what fails here fails the simulation, by the world's scheduler
+final class SimBrokerProcess {
+    static final Path DATA = Path.of("/data");
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration HAND_OVER_MAX = Duration.ofSeconds(5);
+    private static final Duration AGAIN = Duration.ofMillis(500);
+
+    private final SimWorld world;
+    private final SimNode node;
+    private final SimProcess process;
+    private final SimRandom random;
+    private final LogDirectory directory;
+    private final SimStore store;
+    private final MetadataCache metadata;
+    private final Broker broker;
+    private final Membership membership;
+    private boolean registered;
+    private boolean stopping;
+    private boolean serving;
+
+    SimBrokerProcess(SimWorld world, SimNode node, SimProcess process, SimDisk disk) throws IOException {
+        this.world = world;
+        this.node = node;
+        this.process = process;
+        this.random = world.random.split();
+        Clock clock = process.clock();
+        this.directory = LogDirectory.open(new LogEnvironment(disk, clock, random), DATA);
+        LastSeenMetadataFile seen = LastSeenMetadataFile.open(disk, DATA);
+        SimStoreConnection line =
+                new SimStoreConnection(world.scheduler, process, random.split(), world.weather, node.id, world.tally);
+        this.store = new SimStore(world.store, line, seen, world.tally);
+        this.metadata = new MetadataCache(store, clock, process, POLL_INTERVAL);
+        seen.follow(metadata::image);
+        this.membership =
+                new Membership(store, clock, process, registration(), BrokerEpochFile.open(disk, DATA), new Watch());
+        this.broker = new Broker(
+                new Broker.Config(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1),
+                new Broker.Ports(clock, process, random, new MapLogLevels()),
+                SimThreads.of(process, random.split(), node::slowness),
+                directory,
+                new Broker.Stores(store, new SimGroupStore(world.groupStore, line), store),
+                metadata,
+                Broker.Lease.of(membership));
+    }
+
+    SimProcess process() {
+        return process;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** Whether it knows that others may have taken its place. */
+    boolean mayBeFenced() {
+        return BrokerAccess.isCutOff(broker);
+    }
+
+    boolean isKnownFenced() {
+        return BrokerAccess.isTakenForDead(broker);
+    }
+
+    boolean shouldDisconnectClients() {
+        return BrokerAccess.sendsClientsAway(broker);
+    }
+
+    /** Whether the cluster knows of this process. */
+    boolean isRegistered() {
+        return registered;
+    }
+
+    @Nullable
+    Partition replica(UUID topicId, int index) {
+        return BrokerAccess.replica(broker, topicId, index);
+    }
+
+    void start() {
+        membership
+                .join()
+                .whenComplete((result, failure) -> world.watched(() -> {
+                    if (failure == null && result instanceof RegistrationResult.Registered registration) {
+                        joined(registration);
+                    } else {
+                        // Nobody knows, or the lease of an earlier disk with this id still runs.
+                        process.schedule(AGAIN, this::start);
+                    }
+                }));
+    }
+
+    private NodeRegistration registration() {
+        UnsyncedTopics lacking = directory.possiblyLostTopics();
+        return new NodeRegistration(
+                        node.id,
+                        directory.id(),
+                        null,
+                        Map.of(
+                                "client", new Endpoint(node.machine(), SimWorld.CLIENT_PORT, "PLAINTEXT"),
+                                "peer", new Endpoint(node.machine(), SimWorld.PEER_PORT, "PLAINTEXT")),
+                        SimWorld.LEASE_TTL,
+                        lacking.all(),
+                        lacking.topics())
+                .withMissingLogs(directory.missingLogs());
+    }
+
+    private void joined(RegistrationResult.Registered first) {
+        if (!directory.possiblyLostTopics().equals(UnsyncedTopics.NONE)) {
+            world.tally.count("unclean restarts");
+        }
+        registered = true;
+        try {
+            directory.markLossReported();
+        } catch (IOException e) {
+            node.diskFailed(process);
+            return;
+        }
+        metadata.start();
+        metadata.awaitVersion(first.version()).thenRun(() -> world.watched(() -> serve(first.version())));
+    }
+
+    private final class Watch implements Membership.Listener {
+        @Override
+        public void onLeaseExpired(@Nullable Throwable lastFailure) {
+            world.tally.count("lapsed leases");
+        }
+
+        @Override
+        public void onLeaseRestored(Duration outage) {}
+
+        @Override
+        public void onFenced(long brokerEpoch) {
+            world.tally.count("deposed nodes that heard of it");
+        }
+
+        @Override
+        public void onRejoined(RegistrationResult.Registered again, Duration absence) {
+            world.tally.count("deposed nodes that came back");
+        }
+
+        @Override
+        public void onReplaced() {
+            world.watched(() -> {
+                throw new AssertionError("somebody else has the id of node " + node.id);
+            });
+        }
+    }
+
+    private void serve(long version) {
+        serving = true;
+        broker.start();
+        broker.startReplication(
+                world.network.of(node.machine(), process, "node-" + node.id),
+                membership::brokerEpoch,
+                broker.startElections(membership));
+        listen(SimWorld.PEER_PORT, ListenerKind.PEER);
+        broker.awaitServed(version).thenRun(() -> {
+            if (world.hasGroups) {
+                // They are loaded while everything else is served.
+                broker.startGroups(membership::brokerEpoch, membership::isSteady);
+            }
+            listen(SimWorld.CLIENT_PORT, ListenerKind.CLIENT);
+        });
+    }
+
+    private void listen(int port, ListenerKind kind) {
+        var apis = BrokerAccess.apis(broker);
+        world.network.listen(node.machine(), port, process, peer -> new ServedConnection(process, apis, kind, peer));
+    }
+
+    /** Stops by plan; {@code ended} hears when the process may end. */
+    void stop(Runnable ended) {
+        stopping = true;
+        if (!serving) {
+            membership.close();
+            ended.run();
+            return;
+        }
+        broker.controlledShutdown(HAND_OVER_MAX)
+                .thenCompose(any -> world.hasGroups ? broker.stopGroups() : CompletableFuture.completedFuture(null))
+                .thenCompose(any -> {
+                    world.network.stopListening(node.machine(), SimWorld.CLIENT_PORT);
+                    return broker.stop(membership.brokerEpoch());
+                })
+                .whenComplete((any, failure) -> {
+                    metadata.close();
+                    membership.leave().whenComplete((done, lost) -> world.watched(() -> close(ended, failure)));
+                });
+    }
+
+    private void close(Runnable ended, @Nullable Throwable failure) {
+        if (failure != null) {
+            throw new AssertionError("node " + node.id + " does not stop", failure);
+        }
+        try {
+            directory.close();
+        } catch (IOException e) {
+            world.tally.count("stops with a failing disk");
+        }
+        ended.run();
+    }
+
+    @Override
+    public String toString() {
+        String epoch = registered ? " under broker epoch " + membership.brokerEpoch() : "";
+        return (stopping ? "stopping" : serving ? "serving" : registered ? "a member" : "starting") + epoch;
+    }
+}

@@ -1,0 +1,59 @@
+package io.rowlock.client.internal;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.TimedOutException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Repeats what may come right by itself, with growing pauses. Confined. */
+public final class RetryPolicy {
+
+    private final ClientLoop loop;
+    private final Backoff backoff;
+
+    public RetryPolicy(ClientConfig config, ClientLoop loop) {
+        this.loop = loop;
+        this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
+    }
+
+    /**
+     * Completes as the first attempt that succeeds, or that fails for good ({@link RetriableClientException#isRetriable}). Fails with a {@link
+     * TimedOutException} after {@code limit}.
+     *
+     * @param what it is, to begin a sentence with
+     */
+    public <T> CompletionStage<T> retryWithin(Duration limit, String what, Supplier<CompletionStage<T>> attempt) {
+        CompletableFuture<T> outcome = new CompletableFuture<>();
+        attempt(
+                outcome,
+                loop.now() + limit.toNanos(),
+                what + " did not come about within " + limit.toMillis() + " ms: ",
+                attempt,
+                1);
+        return outcome;
+    }
+
+    private <T> void attempt(
+            CompletableFuture<T> outcome,
+            long deadlineNanos,
+            String late,
+            Supplier<CompletionStage<T>> attempt,
+            int number) {
+        ClientLoop.whenDone(attempt.get(), (result, failure) -> {
+            if (failure == null) {
+                outcome.complete(result);
+            } else if (!RetriableClientException.isRetriable(failure)) {
+                outcome.completeExceptionally(failure);
+            } else {
+                Duration pause = backoff.pause(number, loop.random());
+                if (loop.now() + pause.toNanos() - deadlineNanos > 0) {
+                    outcome.completeExceptionally(new TimedOutException(late + failure.getMessage(), failure));
+                } else {
+                    loop.schedule(pause, () -> attempt(outcome, deadlineNanos, late, attempt, number + 1));
+                }
+            }
+        });
+    }
+}

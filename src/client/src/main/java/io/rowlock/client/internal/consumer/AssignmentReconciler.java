@@ -1,0 +1,175 @@
+package io.rowlock.client.internal.consumer;
+
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.ports.Scheduler;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Gives a consumer partitions and takes them from it, one after the other, and waits for what the application has to do then, though
+ * not for ever. Confined.
+ */
+public final class AssignmentReconciler {
+
+    private static final System.Logger LOG = System.getLogger(AssignmentReconciler.class.getName());
+
+    /** What the application hears. */
+    public interface Listener {
+        Uni<Void> assigned(Set<TopicPartition> partitions);
+
+        Uni<Void> revoked(Set<TopicPartition> partitions);
+
+        Uni<Void> lost(Set<TopicPartition> partitions);
+    }
+
+    private final ConsumerAssignment assignment;
+    private final RecordQueue queue;
+    private final Listener listener;
+    private final Duration timeout;
+    private final ClientLoop loop;
+    private final Runnable wake;
+    /** Those of which the application hears already that it has to give them up. */
+    private final Set<TopicPartition> revoking = new HashSet<>();
+
+    /** How often all partitions were lost. */
+    private int losses;
+
+    private CompletionStage<Void> last = CompletableFuture.completedFuture(null);
+
+    /**
+     * @param limit for what the application does
+     * @param wake run when there are partitions to read
+     */
+    AssignmentReconciler(
+            ConsumerAssignment assignment,
+            RecordQueue queue,
+            Listener listener,
+            Duration limit,
+            ClientLoop loop,
+            Runnable wake) {
+        this.assignment = assignment;
+        this.queue = queue;
+        this.listener = listener;
+        this.timeout = limit;
+        this.loop = loop;
+        this.wake = wake;
+    }
+
+    /** Completes when they are read, or lost before it came to that. */
+    public CompletionStage<Void> assign(Map<TopicPartition, StartOffset> starts) {
+        int before = losses;
+        return enqueue(() -> {
+            if (losses != before) {
+                return CompletableFuture.completedFuture(null);
+            }
+            starts.forEach((id, start) -> {
+                AssignedPartition partition = new AssignedPartition(id, start, loop.now());
+                partition.hold(true);
+                assignment.add(partition);
+            });
+            return invokeListener("assigned", starts.keySet(), listener::assigned)
+                    .thenRun(() -> {
+                        assignment.get(starts.keySet()).forEach(partition -> partition.hold(false));
+                        wake.run();
+                    });
+        });
+    }
+
+    /** Completes when somebody else may have them. */
+    public CompletionStage<Void> revoke(Set<TopicPartition> partitions) {
+        return revoke(() -> partitions);
+    }
+
+    /** The same with all that are assigned by then. */
+    public CompletionStage<Void> revokeAll() {
+        return revoke(assignment::ids);
+    }
+
+    private CompletionStage<Void> revoke(Supplier<Set<TopicPartition>> partitions) {
+        return enqueue(() -> {
+            Set<TopicPartition> gone = assigned(partitions.get());
+            assignment.get(gone).forEach(this::stop);
+            revoking.addAll(gone);
+            return invokeListener("revoked", gone, listener::revoked).thenRun(() -> {
+                revoking.removeAll(gone);
+                assignment.remove(gone);
+            });
+        });
+    }
+
+    /** Somebody else may have all partitions already: they are gone at once, whatever the application is doing. */
+    public void loseAll() {
+        losses++;
+        Set<TopicPartition> gone = assignment.ids();
+        Set<TopicPartition> news =
+                gone.stream().filter(id -> !revoking.contains(id)).collect(toUnmodifiableSet());
+        assignment.get(gone).forEach(this::stop);
+        assignment.remove(gone);
+        enqueue(() -> invokeListener("lost", news, listener::lost));
+    }
+
+    /** Completes when the application has finished with everything that it was told until now. */
+    public CompletionStage<Void> callbacksDone() {
+        return last;
+    }
+
+    private Set<TopicPartition> assigned(Set<TopicPartition> partitions) {
+        return partitions.stream().filter(id -> assignment.get(id) != null).collect(toUnmodifiableSet());
+    }
+
+    /** It stays where it is, as long as the application may ask for that. */
+    private void stop(AssignedPartition partition) {
+        partition.hold(true);
+        partition.discardFetched();
+        queue.remove(partition);
+    }
+
+    private CompletionStage<Void> enqueue(Supplier<CompletionStage<Void>> step) {
+        last = last.thenCompose(before -> step.get());
+        return last;
+    }
+
+    /** Never fails. */
+    private CompletionStage<Void> invokeListener(
+            String what, Set<TopicPartition> partitions, Function<Set<TopicPartition>, Uni<Void>> callback) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        if (partitions.isEmpty()) {
+            done.complete(null);
+            return done;
+        }
+        Scheduler.Timer timer = loop.schedule(timeout, () -> {
+            if (done.complete(null)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "The application did not finish with partitions that were {0} within {1}: {2}",
+                        what,
+                        timeout,
+                        partitions);
+            }
+        });
+        CompletionStage<Void> telling =
+                Uni.createFrom().deferred(() -> callback.apply(partitions)).subscribeAsCompletionStage();
+        ClientLoop.whenDone(loop.onLoop(telling), (nothing, failure) -> {
+            timer.cancel();
+            if (failure != null) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "The application failed over partitions that were " + what + ": " + partitions,
+                        failure);
+            }
+            done.complete(null);
+        });
+        return done;
+    }
+}

@@ -1,0 +1,86 @@
+package io.rowlock.client.internal.consumer;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.client.internal.network.ConnectionTag;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.OffsetFetchRequest;
+import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
+import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
+import io.rowlock.protocol.message.OffsetFetchResponse;
+import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
+import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopics;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** Asks a group's coordinator what is committed. Confined. */
+final class CommittedOffsetFetcher {
+
+    private final CoordinatorClient coordinator;
+    private final ClientConfig config;
+    private final ConnectionTag tag;
+
+    CommittedOffsetFetcher(CoordinatorClient coordinator, ClientConfig config, ConnectionTag lane) {
+        this.coordinator = coordinator;
+        this.config = config;
+        this.tag = lane;
+    }
+
+    /** Asks once. Partitions for which nothing is committed are missing in the answer. */
+    CompletionStage<Map<TopicPartition, OffsetAndMetadata>> fetch(Collection<TopicPartition> partitions) {
+        Map<String, List<Integer>> byTopic = partitions.stream()
+                .collect(groupingBy(TopicPartition::topic, mapping(TopicPartition::partition, toList())));
+        OffsetFetchRequestGroup group = new OffsetFetchRequestGroup()
+                .setGroupId(coordinator.groupId())
+                .setTopics(byTopic.entrySet().stream()
+                        .map(topic -> new OffsetFetchRequestTopics()
+                                .setName(topic.getKey())
+                                .setPartitionIndexes(topic.getValue()))
+                        .toList());
+        // An offset that belongs to an open transaction is waited for.
+        OffsetFetchRequest request =
+                new OffsetFetchRequest().setGroups(List.of(group)).setRequireStable(true);
+        return coordinator
+                .send(ClientApi.OFFSET_FETCH, request, OffsetFetchResponse.class, config.requestTimeout(), tag)
+                .thenApply(this::offsets);
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> offsets(OffsetFetchResponse answer) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (OffsetFetchResponseGroup group : answer.groups()) {
+            check(group.errorCode());
+            for (OffsetFetchResponseTopics topic : group.topics()) {
+                for (OffsetFetchResponsePartitions partition : topic.partitions()) {
+                    check(partition.errorCode());
+                    if (partition.committedOffset() >= 0) {
+                        String metadata = partition.metadata();
+                        offsets.put(
+                                new TopicPartition(topic.name(), partition.partitionIndex()),
+                                new OffsetAndMetadata(
+                                        partition.committedOffset(),
+                                        partition.committedLeaderEpoch(),
+                                        metadata == null ? "" : metadata));
+                    }
+                }
+            }
+        }
+        return offsets;
+    }
+
+    private void check(short code) {
+        ErrorCode error = ErrorCode.forCode(code);
+        if (error != ErrorCode.NONE && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+            throw coordinator.toException(error);
+        }
+    }
+}

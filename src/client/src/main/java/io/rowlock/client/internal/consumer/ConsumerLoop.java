@@ -1,0 +1,255 @@
+package io.rowlock.client.internal.consumer;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.GroupConfig;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.Subscription;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.RetryPolicy;
+import io.rowlock.client.internal.consumer.classic.ClassicMembership;
+import io.rowlock.client.internal.consumer.classic.GroupRequests;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.OffsetLookup;
+import io.rowlock.client.internal.network.ConnectionTag;
+import io.rowlock.ports.Scheduler;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings a consumer the records of its partitions. It looks over everything whenever something changed (a request of the subscriber,
+ * an answer, metadata, the time), and does what can be done then. Confined but for {@link #call}, {@link #run} and {@link
+ * #subscribe}.
+ */
+public final class ConsumerLoop {
+
+    private final ConsumerConfig config;
+    private final ClientMetadata cluster;
+    private final ClientLoop loop;
+    private final ConsumerAssignment assignment = new ConsumerAssignment();
+    private final RecordQueue queue;
+    private final FetchResponseHandler responses;
+    private final Fetcher fetcher;
+    private final PositionResolver positions;
+    private final ConsumerMembership membership;
+    private final @Nullable GroupOffsets offsets;
+    private final ConnectionTag groupTag = new ConnectionTag();
+    private final ConnectionTag joinTag = new ConnectionTag();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final Runnable metadataChanged = this::wake;
+    private volatile @Nullable Thread delivering;
+    private @Nullable RecordSubscription<?> delivery;
+    private boolean runScheduled;
+    private boolean closing;
+
+    public ConsumerLoop(
+            ConsumerConfig config,
+            Subscription subscription,
+            AssignmentReconciler.Listener listener,
+            ClientConfig client,
+            ClientMetadata cluster,
+            ClientLoop loop) {
+        this.config = config;
+        this.cluster = cluster;
+        this.loop = loop;
+        this.queue = new RecordQueue(loop, this::wake, this::handleUnreadable);
+        this.responses = new FetchResponseHandler(
+                config.autoOffsetReset(), client, cluster, loop, assignment, queue::add, this::wake, this::fail);
+        this.fetcher = new Fetcher(config, client, cluster, loop, assignment, responses, this::wake);
+        GroupConfig group = config.group();
+        AssignmentReconciler handover =
+                new AssignmentReconciler(assignment, queue, listener, listenerTimeout(config), loop, this::wake);
+        CoordinatorClient coordinator = group == null ? null : new CoordinatorClient(group.id(), client, cluster);
+        if (subscription instanceof Subscription.Partitions fixed) {
+            this.membership = new ManualAssignment(fixed.starts(), cluster, handover);
+        } else if (group != null && coordinator != null) {
+            GroupRequests requests = new GroupRequests(group, coordinator, client, groupTag, joinTag);
+            this.membership = new ClassicMembership(
+                    group, subscription, requests, assignment, handover, client, cluster, loop, this::fail);
+        } else {
+            throw new IllegalArgumentException("a consumer that subscribes to topics needs a group");
+        }
+        CommittedOffsetFetcher committed =
+                coordinator == null ? null : new CommittedOffsetFetcher(coordinator, client, groupTag);
+        this.offsets = coordinator == null || committed == null
+                ? null
+                : new GroupOffsets(
+                        new OffsetCommitter(
+                                coordinator, membership, assignment, client, config.apiTimeout(), loop, groupTag),
+                        committed,
+                        new RetryPolicy(client, loop),
+                        config.apiTimeout(),
+                        config.commitsResets());
+        OffsetLookup lookup = new OffsetLookup(client, cluster, config.isolationLevel());
+        this.positions =
+                new PositionResolver(assignment, lookup, offsets, responses, client, loop, this::wake, this::fail);
+    }
+
+    /** The group does without a member that takes longer: it has to join again before that. */
+    private static Duration listenerTimeout(ConsumerConfig config) {
+        GroupConfig group = config.group();
+        return group == null
+                ? config.apiTimeout()
+                : group.rebalanceTimeout().multipliedBy(4).dividedBy(5);
+    }
+
+    /**
+     * Any thread. Has {@code task} run where everything belongs: at once if the subscriber asks while it gets a record, so that this
+     * counts before the next one comes.
+     */
+    public void run(Runnable task) {
+        if (Thread.currentThread() == delivering) {
+            task.run();
+        } else {
+            loop.loop().execute(task);
+        }
+    }
+
+    /** Any thread. What {@code question} gives, which is asked where everything belongs; comes there, too. */
+    public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> question) {
+        return CompletableFuture.supplyAsync(question, loop.loop()).thenCompose(answer -> answer);
+    }
+
+    /** Any thread. The partitions as they are now. */
+    public ConsumerAssignment assignment() {
+        return assignment;
+    }
+
+    /** Begins to read. Any thread, once. */
+    public <T> void subscribe(Flow.Subscriber<? super T> subscriber, Function<RecordQueue, @Nullable T> next) {
+        RecordSubscription<T> begun =
+                new RecordSubscription<>(subscriber, () -> next.apply(queue), () -> run(this::wake));
+        subscriber.onSubscribe(begun);
+        run(() -> {
+            delivery = begun;
+            if (closing) {
+                begun.complete();
+            } else {
+                cluster.addListener(metadataChanged);
+                membership.start();
+                wake();
+            }
+        });
+    }
+
+    /**
+     * Looks over everything once what is queued on the loop now is done: never while the subscriber gets a record, which would
+     * get the next one within that.
+     */
+    private void wake() {
+        if (!runScheduled) {
+            runScheduled = true;
+            loop.loop().execute(this::runOnce);
+        }
+    }
+
+    private void runOnce() {
+        runScheduled = false;
+        RecordSubscription<?> to = delivery;
+        if (to == null || closing) {
+            return;
+        }
+        if (cluster.isClosed()) {
+            fail(new ClientException("the client is closed"));
+            return;
+        }
+        responses.checkTopicIds();
+        positions.resolve();
+        boolean wanted = to.hasDemand();
+        delivering = Thread.currentThread();
+        try {
+            if (to.deliver()) {
+                wake();
+            }
+        } finally {
+            delivering = null;
+        }
+        if (wanted) {
+            fetcher.fetch();
+        }
+    }
+
+    public CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> committed) {
+        return offsets == null ? CompletableFuture.failedFuture(noGroup()) : offsets.commit(committed);
+    }
+
+    public CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
+        return offsets == null ? CompletableFuture.failedFuture(noGroup()) : offsets.committed(partitions);
+    }
+
+    private static IllegalStateException noGroup() {
+        return new IllegalStateException("a consumer without a group has no committed offsets");
+    }
+
+    public void pause(Collection<TopicPartition> partitions) {
+        assignment.pause(partitions, true);
+    }
+
+    public void resume(Collection<TopicPartition> partitions) {
+        assignment.pause(partitions, false);
+        assignment.get(partitions).forEach(queue::add);
+        wake();
+    }
+
+    public void seek(TopicPartition id, StartOffset where) {
+        AssignedPartition partition = assignment.get(id);
+        if (partition != null) {
+            partition.seek(where);
+            wake();
+        }
+    }
+
+    private void handleUnreadable(AssignedPartition partition, ClientException why) {
+        responses.handleUnreadable(partition, why);
+    }
+
+    /** No further attempt would help. */
+    private void fail(ClientException why) {
+        if (delivery != null) {
+            delivery.fail(why);
+        }
+        close(config.apiTimeout());
+    }
+
+    /** Completes when all partitions are given up, after {@code limit} at the latest. */
+    public CompletionStage<Void> close(Duration limit) {
+        if (!closing) {
+            closing = true;
+            Scheduler.Timer late = loop.schedule(limit, this::finish);
+            ClientLoop.whenDone(membership.leave(), (nothing, failure) -> {
+                late.cancel();
+                finish();
+                // Also after the limit: heartbeats went on until now, and opened them again.
+                closeGroupConnections();
+            });
+        }
+        return closed;
+    }
+
+    private void finish() {
+        if (closed.complete(null)) {
+            cluster.removeListener(metadataChanged);
+            fetcher.close();
+            closeGroupConnections();
+            if (delivery != null) {
+                delivery.complete();
+            }
+        }
+    }
+
+    private void closeGroupConnections() {
+        cluster.close(groupTag);
+        cluster.close(joinTag);
+    }
+}

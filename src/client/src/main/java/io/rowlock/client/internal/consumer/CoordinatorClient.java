@@ -1,0 +1,107 @@
+package io.rowlock.client.internal.consumer;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.RefusedException;
+import io.rowlock.client.internal.RetriableClientException;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.network.BrokerAddress;
+import io.rowlock.client.internal.network.BrokerConnection;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.client.internal.network.ConnectionTag;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.FindCoordinatorRequest;
+import io.rowlock.protocol.message.FindCoordinatorResponse;
+import io.rowlock.protocol.message.FindCoordinatorResponse.Coordinator;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the broker that coordinates a group, also when it is another one, and asks it. Confined. */
+public final class CoordinatorClient {
+
+    private static final byte GROUP = 0;
+
+    private final String groupId;
+    private final ClientConfig config;
+    private final ClientMetadata cluster;
+    /** Null while nobody needs to know. */
+    private @Nullable CompletionStage<BrokerAddress> address;
+    /** Who said it. */
+    private @Nullable BrokerConnection source;
+
+    public CoordinatorClient(String groupId, ClientConfig config, ClientMetadata cluster) {
+        this.groupId = groupId;
+        this.config = config;
+        this.cluster = cluster;
+    }
+
+    String groupId() {
+        return groupId;
+    }
+
+    /** Asks once, as {@link BrokerConnection#send} does. */
+    public <R extends ApiMessage> CompletionStage<R> send(
+            ClientApi api, ApiMessage request, Class<R> type, Duration limit, ConnectionTag lane) {
+        CompletionStage<BrokerAddress> found = address;
+        if (found == null) {
+            found = findCoordinator();
+            address = found;
+        }
+        CompletionStage<BrokerAddress> asked = found;
+        return found.thenCompose(where -> cluster.connection(where, lane).send(api, request, type, limit))
+                .whenComplete((answer, failure) -> {
+                    // Whatever was wrong, the next one asks where the coordinator is.
+                    if (failure != null && address == asked) {
+                        markCoordinatorUnknown();
+                    }
+                });
+    }
+
+    /** Another broker may know better. */
+    private void markCoordinatorUnknown() {
+        address = null;
+        if (source != null) {
+            cluster.avoid(source);
+        }
+    }
+
+    private CompletionStage<BrokerAddress> findCoordinator() {
+        FindCoordinatorRequest request =
+                new FindCoordinatorRequest().setKeyType(GROUP).setCoordinatorKeys(List.of(groupId));
+        BrokerConnection broker = cluster.anyNode();
+        source = broker;
+        return broker.send(ClientApi.FIND_COORDINATOR, request, FindCoordinatorResponse.class, config.requestTimeout())
+                .thenApply(this::address);
+    }
+
+    private BrokerAddress address(FindCoordinatorResponse answer) {
+        if (answer.coordinators().isEmpty()) {
+            throw new RetriableClientException("no broker knows the coordinator of group " + groupId, null);
+        }
+        Coordinator coordinator = answer.coordinators().get(0);
+        ErrorCode error = ErrorCode.forCode(coordinator.errorCode());
+        if (error != ErrorCode.NONE) {
+            throw toException(error);
+        }
+        return new BrokerAddress(coordinator.host(), coordinator.port());
+    }
+
+    /**
+     * What to fail with where the coordinator answers with an error. If that says that it is not the coordinator, the next request
+     * goes to whoever is by then. An error that the coordinator does not know itself may pass as well.
+     */
+    public ClientException toException(ErrorCode error) {
+        if (error == ErrorCode.NOT_COORDINATOR || error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
+            markCoordinatorUnknown();
+        }
+        String message = "group " + groupId + ": " + error + ", " + error.defaultMessage();
+        return error.isRetriable()
+                        || error == ErrorCode.REBALANCE_IN_PROGRESS
+                        || error == ErrorCode.UNKNOWN_SERVER_ERROR
+                ? new RetriableClientException(message, null)
+                : new RefusedException(error, message);
+    }
+}

@@ -1,0 +1,168 @@
+package io.rowlock.client.internal.consumer;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.rowlock.client.CorruptRecordException;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RecordHeader;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.metadata.LogPosition;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.InvalidRecordsException;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one answer brought of a partition, which is read piece by piece, as it is needed. It has a copy of the batches: the frame
+ * that they came in is shared with other partitions, and would live as long as the slowest. Used by one thread at a time.
+ */
+final class FetchedRecords {
+
+    /** Of one piece, roughly: worth a turn on another thread, and little to hold. */
+    private static final int CHUNK_BYTES = 256 * 1024;
+
+    /** Of a batch when it is open: no producer makes any that is nearly so large. */
+    private static final long BATCH_BYTES_MAX = 1L << 30;
+
+    /**
+     * @param records those that the application is to see; there may be none
+     * @param next what follows them
+     */
+    record Chunk(List<IncomingRecord> records, LogPosition next) {}
+
+    private final TopicPartition partition;
+    private final AbortedTransactionFilter aborted;
+    private final ByteBuf batches;
+    private final LogPosition end;
+    private final boolean compressed;
+    private LogPosition next;
+
+    /**
+     * @param from the position that was asked for; the first batch may begin before it
+     * @param received left alone; a batch that is cut off at its end is none
+     * @throws CorruptRecordException if the first is no batch
+     */
+    FetchedRecords(TopicPartition partition, LogPosition from, ByteBuf received, AbortedTransactionFilter aborted) {
+        this.partition = partition;
+        this.aborted = aborted;
+        this.next = from;
+        int index = received.readerIndex();
+        LogPosition last = from;
+        boolean anyCompressed = false;
+        while (received.writerIndex() - index >= RecordBatch.HEADER_BYTES) {
+            RecordBatch batch = new RecordBatch(received, index);
+            if (batch.magic() != RecordBatch.MAGIC || batch.sizeInBytes() < RecordBatch.HEADER_BYTES) {
+                if (index > received.readerIndex()) {
+                    // What is before it can be read; it comes first in the next answer.
+                    break;
+                }
+                throw new CorruptRecordException(
+                        partition,
+                        last.offset(),
+                        "a batch has format version " + batch.magic() + " and " + batch.sizeInBytes() + " bytes");
+            }
+            if (batch.sizeInBytes() > received.writerIndex() - index) {
+                break;
+            }
+            anyCompressed |= batch.compressionType() != CompressionType.NONE;
+            last = new LogPosition(Math.max(last.offset(), batch.nextOffset()), batch.partitionLeaderEpoch());
+            index += batch.sizeInBytes();
+        }
+        this.batches = Unpooled.wrappedBuffer(
+                ByteBufUtil.getBytes(received, received.readerIndex(), index - received.readerIndex()));
+        this.compressed = anyCompressed;
+        this.end = last;
+    }
+
+    /** What follows all of this. */
+    LogPosition end() {
+        return end;
+    }
+
+    /** What is still to be read. */
+    int bytes() {
+        return batches.readableBytes();
+    }
+
+    /** Whether reading takes a processor for too long for an event loop. */
+    boolean isCompressed() {
+        return compressed;
+    }
+
+    /**
+     * Reads on, up to what cannot be read. Any thread.
+     *
+     * @throws CorruptRecordException if that comes next
+     */
+    Chunk read() {
+        List<IncomingRecord> records = new ArrayList<>();
+        int begin = batches.readerIndex();
+        int bytes = 0;
+        while (batches.isReadable() && bytes < CHUNK_BYTES) {
+            RecordBatch batch = new RecordBatch(batches);
+            int before = records.size();
+            try {
+                bytes += read(batch, records);
+            } catch (CorruptRecordException corrupt) {
+                if (batches.readerIndex() == begin) {
+                    throw corrupt;
+                }
+                records.subList(before, records.size()).clear();
+                break;
+            }
+            next = new LogPosition(Math.max(next.offset(), batch.nextOffset()), batch.partitionLeaderEpoch());
+            batches.skipBytes(batch.sizeInBytes());
+        }
+        return new Chunk(records, next);
+    }
+
+    /** Returns how many bytes of keys and values there were. */
+    private int read(RecordBatch batch, List<IncomingRecord> into) {
+        if (!batch.hasValidCrc()) {
+            throw new CorruptRecordException(partition, next.offset(), "the checksum is not that of the records");
+        }
+        if (aborted.shouldSkip(batch)) {
+            return 0;
+        }
+        int bytes = 0;
+        try (RecordReader reader = RecordReader.open(batch, BATCH_BYTES_MAX)) {
+            while (reader.next()) {
+                if (reader.offset() >= next.offset()) {
+                    byte[] key = bytes(reader.key());
+                    byte[] value = bytes(reader.value());
+                    bytes += (key == null ? 0 : key.length) + (value == null ? 0 : value.length);
+                    into.add(new IncomingRecord(
+                            partition,
+                            reader.offset(),
+                            batch.partitionLeaderEpoch(),
+                            reader.timestamp(),
+                            batch.timestampType(),
+                            key,
+                            value,
+                            headers(reader)));
+                }
+            }
+        } catch (InvalidRecordsException e) {
+            throw new CorruptRecordException(partition, next.offset(), String.valueOf(e.getMessage()));
+        }
+        return bytes;
+    }
+
+    private static List<RecordHeader> headers(RecordReader reader) {
+        return reader.headers().isEmpty()
+                ? List.of()
+                : reader.headers().stream()
+                        .map(header ->
+                                new RecordHeader(header.key().toString(StandardCharsets.UTF_8), bytes(header.value())))
+                        .toList();
+    }
+
+    private static byte @Nullable [] bytes(@Nullable ByteBuf buffer) {
+        return buffer == null ? null : ByteBufUtil.getBytes(buffer);
+    }
+}

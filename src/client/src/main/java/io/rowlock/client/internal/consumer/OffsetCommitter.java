@@ -1,0 +1,238 @@
+package io.rowlock.client.internal.consumer;
+
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.NotAssignedException;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.TimedOutException;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.Backoff;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.RetriableClientException;
+import io.rowlock.client.internal.consumer.ConsumerMembership.Identity;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.client.internal.network.ConnectionTag;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.OffsetCommitRequest;
+import io.rowlock.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.rowlock.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.rowlock.protocol.message.OffsetCommitResponse;
+import io.rowlock.protocol.message.OffsetCommitResponse.OffsetCommitResponsePartition;
+import io.rowlock.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits offsets. One request is under way at a time, and what comes meanwhile goes with the next one: so nothing that is tried again
+ * can undo a later commit. Confined.
+ */
+final class OffsetCommitter {
+
+    /** What one call asked for. */
+    private static final class Commit {
+        final Map<TopicPartition, OffsetAndMetadata> offsets;
+        /** The partitions as they were then: those that were lost since must not be committed, also if they came back. */
+        final List<AssignedPartition> owners;
+
+        final CompletableFuture<Void> result = new CompletableFuture<>();
+
+        Commit(Map<TopicPartition, OffsetAndMetadata> offsets, List<AssignedPartition> owners) {
+            this.offsets = offsets;
+            this.owners = owners;
+        }
+    }
+
+    private final CoordinatorClient coordinator;
+    private final ConsumerMembership membership;
+    private final ConsumerAssignment assignment;
+    private final ClientConfig client;
+    private final Duration timeout;
+    private final ClientLoop loop;
+    private final ConnectionTag tag;
+    private final Backoff backoff;
+    private final Set<Commit> waiting = new LinkedHashSet<>();
+    private boolean requestInFlight;
+    private int failures;
+    private String lastReason = "no answer has come yet";
+
+    /** @param limit for a commit, retries included */
+    OffsetCommitter(
+            CoordinatorClient coordinator,
+            ConsumerMembership membership,
+            ConsumerAssignment assignment,
+            ClientConfig client,
+            Duration limit,
+            ClientLoop loop,
+            ConnectionTag lane) {
+        this.coordinator = coordinator;
+        this.membership = membership;
+        this.assignment = assignment;
+        this.client = client;
+        this.timeout = limit;
+        this.loop = loop;
+        this.tag = lane;
+        this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
+    }
+
+    /** Completes when the coordinator has them. */
+    CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        Set<TopicPartition> foreign = offsets.keySet().stream()
+                .filter(id -> assignment.get(id) == null)
+                .collect(toUnmodifiableSet());
+        if (!foreign.isEmpty()) {
+            return CompletableFuture.failedFuture(new NotAssignedException(foreign));
+        }
+        Commit commit = new Commit(offsets, assignment.get(offsets.keySet()));
+        if (offsets.isEmpty()) {
+            commit.result.complete(null);
+            return commit.result;
+        }
+        waiting.add(commit);
+        var late = loop.schedule(
+                timeout,
+                () -> complete(
+                        commit,
+                        new TimedOutException(
+                                "not committed within " + timeout.toMillis() + " ms: " + lastReason, null)));
+        ClientLoop.whenDone(commit.result, (nothing, failure) -> late.cancel());
+        sendPending();
+        return commit.result;
+    }
+
+    private void complete(Commit commit, @Nullable ClientException failure) {
+        waiting.remove(commit);
+        if (failure == null) {
+            commit.result.complete(null);
+        } else {
+            commit.result.completeExceptionally(failure);
+        }
+    }
+
+    private void sendPending() {
+        if (requestInFlight) {
+            return;
+        }
+        // From here on whoever hears of an outcome may commit again.
+        requestInFlight = true;
+        List.copyOf(waiting).forEach(this::failIfLost);
+        if (waiting.isEmpty()) {
+            requestInFlight = false;
+            return;
+        }
+        List<Commit> asked = List.copyOf(waiting);
+        Identity identity = membership.identity();
+        ClientLoop.whenDone(
+                coordinator.send(
+                        ClientApi.OFFSET_COMMIT,
+                        request(asked, identity),
+                        OffsetCommitResponse.class,
+                        client.requestTimeout(),
+                        tag),
+                (answer, failure) -> {
+                    if (answer != null) {
+                        handleResponse(asked, answer, identity);
+                    } else if (failure instanceof ClientException refusal
+                            && !RetriableClientException.isRetriable(failure)) {
+                        asked.forEach(commit -> complete(commit, refusal));
+                        sendNext();
+                    } else {
+                        retry(String.valueOf(failure));
+                    }
+                });
+    }
+
+    private void sendNext() {
+        requestInFlight = false;
+        sendPending();
+    }
+
+    private void failIfLost(Commit commit) {
+        Set<TopicPartition> lost = commit.owners.stream()
+                .filter(owner -> assignment.get(owner.id()) != owner)
+                .map(AssignedPartition::id)
+                .collect(toUnmodifiableSet());
+        if (!lost.isEmpty()) {
+            complete(commit, new NotAssignedException(lost));
+        }
+    }
+
+    private OffsetCommitRequest request(List<Commit> commits, Identity identity) {
+        Map<TopicPartition, OffsetAndMetadata> latest = new HashMap<>();
+        commits.forEach(commit -> latest.putAll(commit.offsets));
+        Map<String, OffsetCommitRequestTopic> topics = new HashMap<>();
+        latest.forEach((id, offset) -> topics.computeIfAbsent(
+                        id.topic(),
+                        name -> new OffsetCommitRequestTopic().setName(name).setPartitions(new ArrayList<>()))
+                .partitions()
+                .add(new OffsetCommitRequestPartition()
+                        .setPartitionIndex(id.partition())
+                        .setCommittedOffset(offset.offset())
+                        .setCommittedLeaderEpoch(offset.leaderEpoch())
+                        .setCommittedMetadata(offset.metadata())));
+        return new OffsetCommitRequest()
+                .setGroupId(coordinator.groupId())
+                .setGenerationIdOrMemberEpoch(identity.generation())
+                .setMemberId(identity.memberId())
+                .setGroupInstanceId(identity.instanceId())
+                .setTopics(List.copyOf(topics.values()));
+    }
+
+    private void handleResponse(List<Commit> asked, OffsetCommitResponse answer, Identity identity) {
+        Map<TopicPartition, ErrorCode> errors = new HashMap<>();
+        for (OffsetCommitResponseTopic topic : answer.topics()) {
+            for (OffsetCommitResponsePartition partition : topic.partitions()) {
+                if (partition.errorCode() != ErrorCode.NONE.code()) {
+                    errors.put(
+                            new TopicPartition(topic.name(), partition.partitionIndex()),
+                            ErrorCode.forCode(partition.errorCode()));
+                }
+            }
+        }
+        RetriableClientException passing = null;
+        for (Commit commit : asked) {
+            ClientException failure = failure(commit, errors, identity);
+            if (failure instanceof RetriableClientException unavailable) {
+                passing = unavailable;
+            } else {
+                complete(commit, failure);
+            }
+        }
+        if (passing == null) {
+            failures = 0;
+            sendNext();
+        } else {
+            retry(String.valueOf(passing.getMessage()));
+        }
+    }
+
+    /** Null if all of it is committed. */
+    private @Nullable ClientException failure(Commit commit, Map<TopicPartition, ErrorCode> errors, Identity identity) {
+        for (TopicPartition id : commit.offsets.keySet()) {
+            ErrorCode error = errors.get(id);
+            if (error != null) {
+                boolean stranger = error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION;
+                return stranger && membership.onIdentityRejected(identity, error)
+                        ? new RetriableClientException(
+                                "the group does not take this consumer for a member: " + error, null)
+                        : coordinator.toException(error);
+            }
+        }
+        return null;
+    }
+
+    private void retry(String reason) {
+        lastReason = reason;
+        failures++;
+        loop.schedule(backoff.pause(failures, loop.random()), this::sendNext);
+    }
+}

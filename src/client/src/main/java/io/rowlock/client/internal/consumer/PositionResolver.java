@@ -1,0 +1,150 @@
+package io.rowlock.client.internal.consumer;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.Backoff;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.RetriableClientException;
+import io.rowlock.client.internal.metadata.LogPosition;
+import io.rowlock.client.internal.metadata.OffsetLookup;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out at which offsets the assigned partitions begin. Confined. */
+final class PositionResolver {
+
+    private final ConsumerAssignment assignment;
+    private final OffsetLookup lookup;
+    private final @Nullable GroupOffsets group;
+    private final FetchResponseHandler responses;
+    private final ClientLoop loop;
+    private final Backoff backoff;
+    private final Runnable wake;
+    private final Consumer<ClientException> onFatalError;
+
+    /**
+     * @param group null without one
+     * @param wake run when there are positions, or it is time to look again
+     * @param end hears what no further attempt can mend
+     */
+    PositionResolver(
+            ConsumerAssignment assignment,
+            OffsetLookup lookup,
+            @Nullable GroupOffsets group,
+            FetchResponseHandler outcomes,
+            ClientConfig client,
+            ClientLoop loop,
+            Runnable wake,
+            Consumer<ClientException> end) {
+        this.assignment = assignment;
+        this.lookup = lookup;
+        this.group = group;
+        this.responses = outcomes;
+        this.loop = loop;
+        this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
+        this.wake = wake;
+        this.onFatalError = end;
+    }
+
+    /** Looks for all that are not known and not looked for already. */
+    void resolve() {
+        long now = loop.now();
+        Map<AssignedPartition, StartOffset> byTime = new HashMap<>();
+        Map<AssignedPartition, StartOffset> committed = new HashMap<>();
+        for (AssignedPartition partition : assignment.all()) {
+            StartOffset start = partition.startToLookUp(now);
+            if (start != null) {
+                switch (start.kind()) {
+                    case OFFSET -> partition.resolveStart(start, new LogPosition(start.value(), LogPosition.NO_EPOCH));
+                    case TIMESTAMP -> byTime.put(partition, start);
+                    case COMMITTED -> committed.put(partition, start);
+                }
+            }
+        }
+        if (!byTime.isEmpty()) {
+            resolveByTimestamp(byTime);
+        }
+        if (!committed.isEmpty()) {
+            resolveCommitted(committed);
+        }
+    }
+
+    private void resolveByTimestamp(Map<AssignedPartition, StartOffset> starts) {
+        Map<TopicPartition, Long> timestamps = new HashMap<>();
+        starts.forEach((partition, start) -> timestamps.put(partition.id(), start.value()));
+        awaitLookup(starts, lookup.find(timestamps), (partition, start, offsets) -> {
+            LogPosition position = offsets.get(partition.id());
+            if (position == null) {
+                retry(partition);
+            } else if (partition.isReset() && group != null) {
+                ClientLoop.whenDone(group.commitResetOffset(partition.id(), position), (kept, never) -> {
+                    partition.resolveStart(start, position);
+                    wake.run();
+                });
+            } else {
+                partition.resolveStart(start, position);
+            }
+        });
+    }
+
+    private void resolveCommitted(Map<AssignedPartition, StartOffset> starts) {
+        if (group == null) {
+            starts.keySet().forEach(partition -> responses.resetOffset(partition, "there is no group that commits"));
+            return;
+        }
+        awaitLookup(
+                starts,
+                group.committed()
+                        .fetch(starts.keySet().stream()
+                                .map(AssignedPartition::id)
+                                .toList()),
+                (partition, start, offsets) -> {
+                    OffsetAndMetadata committed = offsets.get(partition.id());
+                    if (committed == null) {
+                        responses.resetOffset(partition, "the group has committed none");
+                    } else {
+                        partition.resolveStart(start, new LogPosition(committed.offset(), committed.leaderEpoch()));
+                    }
+                });
+    }
+
+    /** What follows from an answer for one partition. */
+    private interface LookupHandler<T> {
+        void accept(AssignedPartition partition, StartOffset start, Map<TopicPartition, T> answer);
+    }
+
+    private <T> void awaitLookup(
+            Map<AssignedPartition, StartOffset> starts,
+            CompletionStage<Map<TopicPartition, T>> looking,
+            LookupHandler<T> found) {
+        starts.keySet().forEach(AssignedPartition::markLookupInFlight);
+        ClientLoop.whenDone(looking, (answer, failure) -> {
+            if (failure instanceof ClientException refusal && !RetriableClientException.isRetriable(failure)) {
+                onFatalError.accept(refusal);
+                return;
+            }
+            // The application may have gone elsewhere meanwhile.
+            starts.forEach((partition, start) -> {
+                if (partition.hasPendingStart(start) && answer != null) {
+                    found.accept(partition, start, answer);
+                } else if (partition.hasPendingStart(start)) {
+                    retry(partition);
+                }
+            });
+            wake.run();
+        });
+    }
+
+    private void retry(AssignedPartition partition) {
+        Duration pause = backoff.pause(partition.failures() + 1, loop.random());
+        partition.backOff(pause, loop.now());
+        loop.schedule(pause, wake);
+    }
+}

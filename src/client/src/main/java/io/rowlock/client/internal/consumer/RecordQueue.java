@@ -1,0 +1,119 @@
+package io.rowlock.client.internal.consumer;
+
+import io.rowlock.client.ClientException;
+import io.rowlock.client.CorruptRecordException;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.consumer.FetchedRecords.Chunk;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that were fetched and not delivered yet: in order within each partition, the partitions in turns. Batches are only
+ * opened when their records are asked for. Confined.
+ */
+public final class RecordQueue {
+
+    private final ClientLoop loop;
+    private final Runnable wake;
+    private final BiConsumer<AssignedPartition, ClientException> onUnreadable;
+    private final Set<AssignedPartition> readyPartitions = new LinkedHashSet<>();
+    private @Nullable AssignedPartition current;
+
+    /**
+     * @param wake run when there may be records that were not there when they were asked for
+     * @param unreadable gets partitions whose records cannot be read, and why
+     */
+    RecordQueue(ClientLoop loop, Runnable wake, BiConsumer<AssignedPartition, ClientException> unreadable) {
+        this.loop = loop;
+        this.wake = wake;
+        this.onUnreadable = unreadable;
+    }
+
+    /** It may have records. */
+    void add(AssignedPartition partition) {
+        readyPartitions.add(partition);
+    }
+
+    /** It is not assigned any more. */
+    void remove(AssignedPartition partition) {
+        readyPartitions.remove(partition);
+        if (current == partition) {
+            current = null;
+        }
+    }
+
+    /** Null if there is none now. */
+    public @Nullable IncomingRecord poll() {
+        while (true) {
+            AssignedPartition partition = current;
+            if (partition != null) {
+                IncomingRecord record = partition.isActive() ? partition.poll() : null;
+                if (record != null) {
+                    return record;
+                }
+                decodeNext(partition);
+            }
+            Iterator<AssignedPartition> others = readyPartitions.iterator();
+            if (!others.hasNext()) {
+                current = null;
+                return null;
+            }
+            current = others.next();
+            others.remove();
+        }
+    }
+
+    /** At least one; null if there is none now. */
+    public @Nullable List<IncomingRecord> poll(int max) {
+        List<IncomingRecord> records = new ArrayList<>();
+        for (IncomingRecord next = poll(); next != null; next = poll()) {
+            records.add(next);
+            if (records.size() == max) {
+                break;
+            }
+        }
+        return records.isEmpty() ? null : records;
+    }
+
+    /** Whoever makes a partition active again adds it. */
+    private void decodeNext(AssignedPartition partition) {
+        FetchedRecords fetched = partition.isActive() ? partition.startDecoding() : null;
+        if (fetched == null) {
+            return;
+        }
+        if (fetched.isCompressed()) {
+            ClientLoop.whenDone(loop.runOnWorker(fetched::read), (piece, failure) -> {
+                if (partition.isDecoding(fetched)) {
+                    accept(partition, fetched, piece, failure);
+                    wake.run();
+                }
+            });
+            return;
+        }
+        try {
+            accept(partition, fetched, fetched.read(), null);
+        } catch (CorruptRecordException corrupt) {
+            accept(partition, fetched, null, corrupt);
+        }
+    }
+
+    private void accept(
+            AssignedPartition partition, FetchedRecords from, @Nullable Chunk piece, @Nullable Throwable failure) {
+        if (piece != null) {
+            partition.finishDecoding(from, piece);
+            add(partition);
+        } else {
+            onUnreadable.accept(
+                    partition,
+                    failure instanceof ClientException known
+                            ? known
+                            : new ClientException("records of " + partition + " cannot be read: " + failure, failure));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.rowlock.client.internal.consumer.classic;
+
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.Subscription;
+import io.rowlock.client.internal.Backoff;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.TopicCatalog;
+import io.rowlock.ports.Scheduler;
+import java.time.Duration;
+import java.util.Set;
+
+/** The topics that a member of a group wants, also when new ones come to match its pattern. Confined. */
+final class TopicSubscription {
+
+    private final Subscription subscription;
+    private final ClientMetadata cluster;
+    private final ClientLoop loop;
+    private final TopicCatalog catalog;
+    private final Duration interval;
+    private final Backoff backoff;
+    private final Runnable onChange;
+    private Set<String> names = Set.of();
+    private boolean known;
+    private int failures;
+    private Scheduler.Timer next = () -> false;
+    private boolean closed;
+
+    /** @param changed run when they are known, and whenever they are others; not within a method of this class */
+    TopicSubscription(
+            Subscription subscription, ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable changed) {
+        this.subscription = subscription;
+        this.cluster = cluster;
+        this.loop = loop;
+        this.catalog = new TopicCatalog(config, cluster);
+        this.interval = config.metadataAgeMax();
+        this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
+        this.onChange = changed;
+    }
+
+    void start() {
+        if (subscription instanceof Subscription.Topics topics) {
+            topics.names().forEach(cluster::createIfMissing);
+            names = topics.names();
+            loop.loop().execute(onChange);
+        } else if (subscription instanceof Subscription.Matching matching) {
+            refreshMatching(matching);
+        }
+    }
+
+    Set<String> names() {
+        return names;
+    }
+
+    private void refreshMatching(Subscription.Matching wanted) {
+        ClientLoop.whenDone(catalog.names(), (all, failure) -> {
+            if (closed) {
+                return;
+            }
+            failures = failure == null ? 0 : failures + 1;
+            if (failure == null) {
+                update(all.stream().filter(wanted::has).collect(toUnmodifiableSet()));
+            }
+            next = loop.schedule(
+                    failures == 0 ? interval : backoff.pause(failures, loop.random()), () -> refreshMatching(wanted));
+        });
+    }
+
+    private void update(Set<String> matching) {
+        names.stream().filter(name -> !matching.contains(name)).forEach(cluster::forget);
+        if (!known || !matching.equals(names)) {
+            known = true;
+            names = matching;
+            onChange.run();
+        }
+    }
+
+    void close() {
+        closed = true;
+        next.cancel();
+        names.forEach(cluster::forget);
+    }
+}

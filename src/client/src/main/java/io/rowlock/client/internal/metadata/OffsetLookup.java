@@ -1,0 +1,162 @@
+package io.rowlock.client.internal.metadata;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.IsolationLevel;
+import io.rowlock.client.RefusedException;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.RetriableClientException;
+import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
+import io.rowlock.client.internal.network.BrokerConnection;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ListOffsetsRequest;
+import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.rowlock.protocol.message.ListOffsetsResponse;
+import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Asks leaders which offset belongs to a time. Confined. */
+public final class OffsetLookup {
+
+    /** For the end of the log. */
+    public static final long LATEST = -1;
+
+    /** For its beginning. */
+    public static final long EARLIEST = -2;
+
+    /** The offset that stands for a time after the last record's. */
+    private static final long NONE = -1;
+
+    private final ClientConfig config;
+    private final ClientMetadata cluster;
+    private final IsolationLevel isolation;
+
+    /** @param isolation whether the end of the log is before the first open transaction */
+    public OffsetLookup(ClientConfig config, ClientMetadata cluster, IsolationLevel isolation) {
+        this.config = config;
+        this.cluster = cluster;
+        this.isolation = isolation;
+    }
+
+    /**
+     * Asks each leader once. Partitions that could not be looked up for now are missing in what it completes with; it fails with a
+     * {@link ClientException} where another attempt would not help. The offset is {@link #NONE} where no record is so young.
+     *
+     * @param timestamps milliseconds, {@link #LATEST} or {@link #EARLIEST}
+     */
+    CompletionStage<Map<TopicPartition, LogPosition>> listOffsets(Map<TopicPartition, Long> timestamps) {
+        Map<Integer, Map<String, ListOffsetsTopic>> byLeader = new HashMap<>();
+        timestamps.forEach((partition, timestamp) -> {
+            Leader leader = cluster.leader(partition);
+            if (cluster.node(leader.nodeId()) == null) {
+                cluster.refresh();
+            } else {
+                byLeader.computeIfAbsent(leader.nodeId(), id -> new HashMap<>())
+                        .computeIfAbsent(
+                                partition.topic(),
+                                name -> new ListOffsetsTopic().setName(name).setPartitions(new ArrayList<>()))
+                        .partitions()
+                        .add(new ListOffsetsPartition()
+                                .setPartitionIndex(partition.partition())
+                                .setCurrentLeaderEpoch(leader.epoch())
+                                .setTimestamp(timestamp));
+            }
+        });
+        CompletionStage<Map<TopicPartition, LogPosition>> all = CompletableFuture.completedFuture(new HashMap<>());
+        for (Map.Entry<Integer, Map<String, ListOffsetsTopic>> each : byLeader.entrySet()) {
+            all = all.thenCombine(
+                    listOffsets(each.getKey(), List.copyOf(each.getValue().values())), (found, more) -> {
+                        found.putAll(more);
+                        return found;
+                    });
+        }
+        return all;
+    }
+
+    /**
+     * As {@link #listOffsets}, but with the end of the log where no record is so young. That end comes from another question, so it counts
+     * only if there is still none afterwards: a record that came in between would be skipped.
+     */
+    public CompletionStage<Map<TopicPartition, LogPosition>> find(Map<TopicPartition, Long> timestamps) {
+        return listOffsets(timestamps).thenCompose(found -> {
+            Map<TopicPartition, Long> without = new HashMap<>(timestamps);
+            without.keySet().removeIf(id -> !isNone(found.get(id)));
+            if (without.isEmpty()) {
+                return CompletableFuture.completedFuture(found);
+            }
+            Map<TopicPartition, Long> latest = new HashMap<>(without);
+            latest.replaceAll((id, timestamp) -> LATEST);
+            return listOffsets(latest)
+                    .thenCompose(ends -> listOffsets(without).thenApply(now -> {
+                        Map<TopicPartition, LogPosition> all = new HashMap<>(found);
+                        all.keySet().removeAll(without.keySet());
+                        now.forEach((id, position) -> {
+                            LogPosition start = isNone(position) ? ends.get(id) : position;
+                            if (start != null) {
+                                all.put(id, start);
+                            }
+                        });
+                        return all;
+                    }));
+        });
+    }
+
+    private static boolean isNone(@Nullable LogPosition position) {
+        return position != null && position.offset() == NONE;
+    }
+
+    private CompletionStage<Map<TopicPartition, LogPosition>> listOffsets(int node, List<ListOffsetsTopic> topics) {
+        BrokerConnection broker = cluster.node(node);
+        if (broker == null) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        ListOffsetsRequest request = new ListOffsetsRequest()
+                .setIsolationLevel(isolation.code())
+                .setTopics(topics)
+                .setTimeoutMs((int) config.requestTimeout().toMillis());
+        CompletableFuture<Map<TopicPartition, LogPosition>> found = new CompletableFuture<>();
+        ClientLoop.whenDone(
+                broker.send(ClientApi.LIST_OFFSETS, request, ListOffsetsResponse.class, config.requestTimeout()),
+                (answer, failure) -> {
+                    if (answer != null) {
+                        complete(found, answer);
+                    } else if (failure == null || RetriableClientException.isRetriable(failure)) {
+                        cluster.refresh();
+                        found.complete(Map.of());
+                    } else {
+                        found.completeExceptionally(failure);
+                    }
+                });
+        return found;
+    }
+
+    private void complete(CompletableFuture<Map<TopicPartition, LogPosition>> found, ListOffsetsResponse answer) {
+        Map<TopicPartition, LogPosition> positions = new HashMap<>();
+        for (ListOffsetsTopicResponse topic : answer.topics()) {
+            for (ListOffsetsPartitionResponse partition : topic.partitions()) {
+                TopicPartition id = new TopicPartition(topic.name(), partition.partitionIndex());
+                ErrorCode error = ErrorCode.forCode(partition.errorCode());
+                if (error == ErrorCode.NONE) {
+                    positions.put(id, new LogPosition(partition.offset(), LogPosition.NO_EPOCH));
+                } else if (error.isRetriable() || error == ErrorCode.UNKNOWN_SERVER_ERROR) {
+                    cluster.refresh();
+                } else {
+                    found.completeExceptionally(new RefusedException(
+                            error, "no offset of " + id + " is told: " + error + ", " + error.defaultMessage()));
+                    return;
+                }
+            }
+        }
+        found.complete(positions);
+    }
+}

@@ -1,0 +1,40 @@
+package io.rowlock.client.internal.network;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Where a broker listens. */
+public record BrokerAddress(String host, int port) {
+
+    /** An optional listener name, a host (IPv6 with or without brackets), and a port. */
+    private static final Pattern FORMAT =
+            Pattern.compile("(?:[\\w%.-]*://)?(?:\\[(?<ipv6>[^]]*)]|(?<host>[^\\[]*)):\\+?0*(?<port>\\d{1,5})");
+
+    /**
+     * Parses {@code host:port}. As in Kafka's client, a prefix such as {@code PLAINTEXT://} is ignored, and an empty host is the local
+     * one.
+     *
+     * @throws IllegalArgumentException if it is something else
+     */
+    public static BrokerAddress parse(String text) {
+        String trimmed = text.strip();
+        Matcher parts = FORMAT.matcher(trimmed);
+        int port = parts.matches() ? Integer.parseInt(parts.group("port")) : 0;
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("'" + trimmed + "' is no address of a broker: write it as host:9092");
+        }
+        String host = parts.group("ipv6") == null ? parts.group("host") : parts.group("ipv6");
+        return new BrokerAddress(host.isEmpty() ? "localhost" : host, port);
+    }
+
+    /** Whether the address starts with the name of a protocol that has TLS or SASL. */
+    public static boolean hasSecureProtocolPrefix(String text) {
+        return text.strip().toUpperCase(Locale.ROOT).matches("(SSL|SASL_SSL|SASL_PLAINTEXT)://.*");
+    }
+
+    @Override
+    public String toString() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+}

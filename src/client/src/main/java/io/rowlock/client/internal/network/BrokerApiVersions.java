@@ -1,0 +1,34 @@
+package io.rowlock.client.internal.network;
+
+import io.rowlock.client.ClientException;
+import io.rowlock.protocol.message.ApiVersionsResponse;
+import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What one broker serves, as it said when the connection to it was made. Immutable. */
+final class BrokerApiVersions {
+
+    private final BrokerAddress broker;
+    private final Map<Short, ApiVersion> ranges = new HashMap<>();
+
+    BrokerApiVersions(BrokerAddress broker, ApiVersionsResponse answer) {
+        this.broker = broker;
+        answer.apiKeys().forEach(range -> ranges.put(range.apiKey(), range));
+    }
+
+    /** @throws ClientException if the two have no version in common */
+    short latestUsableVersion(ClientApi api) {
+        ApiVersion served = ranges.get(api.key().id());
+        if (served == null) {
+            throw new ClientException(broker + " does not serve " + api.key().apiName());
+        }
+        short newest = (short) Math.min(api.maxVersion(), served.maxVersion());
+        if (newest < Math.max(api.minVersion(), served.minVersion())) {
+            throw new ClientException(broker + " serves " + api.key().apiName() + " in versions " + served.minVersion()
+                    + " to " + served.maxVersion() + ", and this client speaks " + api.minVersion() + " to "
+                    + api.maxVersion());
+        }
+        return newest;
+    }
+}

@@ -1,0 +1,45 @@
+package io.rowlock.client.internal.network;
+
+import io.rowlock.protocol.ApiKey;
+
+/** The APIs that the client uses, in the versions that it understands: the newest that the broker has too is taken. */
+public enum ClientApi {
+    /** By names of topics, since a producer's records are for a name: from version 13 on there are only ids. */
+    PRODUCE(ApiKey.PRODUCE, 3, 12),
+    /** By ids of topics, so that nobody gets records of a topic that was made anew under its name. */
+    FETCH(ApiKey.FETCH, 13, 18),
+    LIST_OFFSETS(ApiKey.LIST_OFFSETS, 4, 11),
+    FIND_COORDINATOR(ApiKey.FIND_COORDINATOR, 4, 6),
+    JOIN_GROUP(ApiKey.JOIN_GROUP, 5, 9),
+    SYNC_GROUP(ApiKey.SYNC_GROUP, 3, 5),
+    HEARTBEAT(ApiKey.HEARTBEAT, 3, 4),
+    LEAVE_GROUP(ApiKey.LEAVE_GROUP, 3, 5),
+    /** By names of topics, as the next one: from version 10 on there are only ids. */
+    OFFSET_COMMIT(ApiKey.OFFSET_COMMIT, 7, 9),
+    OFFSET_FETCH(ApiKey.OFFSET_FETCH, 8, 9),
+    CREATE_TOPICS(ApiKey.CREATE_TOPICS, 5, 7),
+    METADATA(ApiKey.METADATA, 4, 13),
+    INIT_PRODUCER_ID(ApiKey.INIT_PRODUCER_ID, 0, 5);
+
+    private final ApiKey key;
+    private final short minVersion;
+    private final short maxVersion;
+
+    ClientApi(ApiKey key, int lowest, int highest) {
+        this.key = key;
+        this.minVersion = (short) lowest;
+        this.maxVersion = (short) highest;
+    }
+
+    public ApiKey key() {
+        return key;
+    }
+
+    public short minVersion() {
+        return minVersion;
+    }
+
+    public short maxVersion() {
+        return maxVersion;
+    }
+}

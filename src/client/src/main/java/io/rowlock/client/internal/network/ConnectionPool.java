@@ -1,0 +1,84 @@
+package io.rowlock.client.internal.network;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.net.peer.PeerNetwork;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/** One connection for each address and lane. Confined but for {@link #hasOpenConnection}. */
+public final class ConnectionPool {
+
+    private record Key(BrokerAddress address, ConnectionTag lane) {}
+
+    private final ClientConfig config;
+    private final PeerNetwork network;
+    private final ClientLoop loop;
+    private final Map<Key, BrokerConnection> all = new HashMap<>();
+    private final AtomicInteger open = new AtomicInteger();
+    private final Set<BrokerAddress> failing = new HashSet<>();
+
+    private final OutageLog outages;
+    private Runnable disconnectListener = () -> {};
+    private boolean closed;
+
+    public ConnectionPool(ClientConfig config, PeerNetwork network, ClientLoop loop) {
+        this.config = config;
+        this.network = network;
+        this.loop = loop;
+        this.outages = new OutageLog(config, loop, () -> open.get() > 0);
+    }
+
+    /** Has {@code task} run whenever a connection broke that was open. */
+    public void onDisconnect(Runnable task) {
+        disconnectListener = task;
+    }
+
+    public BrokerConnection get(BrokerAddress address, ConnectionTag lane) {
+        return all.computeIfAbsent(new Key(address, lane), any -> {
+            BrokerConnection connection = new BrokerConnection(
+                    address, config, network, loop, open, failing, outages, () -> disconnectListener.run());
+            if (closed) {
+                connection.close();
+            }
+            return connection;
+        });
+    }
+
+    /** Whether any connection is open. Any thread. */
+    public boolean hasOpenConnection() {
+        return open.get() > 0;
+    }
+
+    /** Closes those to brokers that are not in the cluster any more. */
+    public void retainOnly(Set<BrokerAddress> wanted) {
+        failing.retainAll(wanted);
+        closeIf(way -> !wanted.contains(way.address()));
+    }
+
+    /** Closes those of a lane. */
+    public void close(ConnectionTag lane) {
+        closeIf(way -> way.lane() == lane);
+    }
+
+    private void closeIf(Predicate<Key> unwanted) {
+        all.entrySet().removeIf(each -> {
+            if (!unwanted.test(each.getKey())) {
+                return false;
+            }
+            each.getValue().close();
+            return true;
+        });
+    }
+
+    /** For good: none is made any more. */
+    public void close() {
+        closed = true;
+        outages.close();
+        closeIf(any -> true);
+    }
+}

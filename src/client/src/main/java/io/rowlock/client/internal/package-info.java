@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.client.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.rowlock.client.internal.producer;
+
+/** The hash by which Kafka's clients choose a key's partition: Murmur 2 with 32 bits and Kafka's seed. */
+final class Murmur2 {
+
+    private static final int SEED = 0x9747b28c;
+    private static final int M = 0x5bd1e995;
+    private static final int R = 24;
+
+    private Murmur2() {}
+
+    static int hash(byte[] bytes) {
+        int h = SEED ^ bytes.length;
+        int whole = bytes.length & ~3;
+        for (int i = 0; i < whole; i += 4) {
+            int k = (bytes[i] & 0xff)
+                    | (bytes[i + 1] & 0xff) << 8
+                    | (bytes[i + 2] & 0xff) << 16
+                    | (bytes[i + 3] & 0xff) << 24;
+            k *= M;
+            k ^= k >>> R;
+            k *= M;
+            h = h * M ^ k;
+        }
+        if (whole < bytes.length) {
+            for (int i = bytes.length - 1; i >= whole; i--) {
+                h ^= (bytes[i] & 0xff) << (8 * (i - whole));
+            }
+            h *= M;
+        }
+        h ^= h >>> 13;
+        h *= M;
+        return h ^ h >>> 15;
+    }
+}

@@ -1,0 +1,64 @@
+package io.rowlock.client.internal.producer;
+
+import io.netty.buffer.ByteBuf;
+import io.rowlock.client.Acks;
+import io.rowlock.client.ProducerConfig;
+import io.rowlock.protocol.BufferRecords;
+import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
+import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
+import io.rowlock.protocol.record.CompressionType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The batches that go to one broker in one request, by their partitions. */
+final class ProduceRequestBatches {
+
+    /** Of all batches together, before compression: what a broker receives without haste. */
+    static final int BYTES_MAX = 8 * 1024 * 1024;
+
+    /** One partition's part. */
+    record Part(PartitionQueue queue, ProducerBatch batch) {}
+
+    private final List<Part> parts = new ArrayList<>();
+    private long bytes;
+
+    void add(PartitionQueue queue, ProducerBatch batch) {
+        parts.add(new Part(queue, batch));
+        bytes += batch.bytes();
+    }
+
+    boolean isFull() {
+        return bytes >= BYTES_MAX;
+    }
+
+    List<Part> parts() {
+        return parts;
+    }
+
+    /** Any thread, beside nothing else that uses this call. */
+    ProduceRequest encode(ProducerConfig config, int timeoutMs) {
+        return request(config.acks(), timeoutMs, config.compression());
+    }
+
+    private ProduceRequest request(Acks acks, int timeoutMs, CompressionType compression) {
+        Map<String, TopicProduceData> topics = new HashMap<>();
+        for (Part part : parts) {
+            ByteBuf records = part.batch().encode(compression);
+            topics.computeIfAbsent(
+                            part.queue().topic(),
+                            name -> new TopicProduceData().setName(name).setPartitionData(new ArrayList<>()))
+                    .partitionData()
+                    .add(new PartitionProduceData()
+                            .setIndex(part.queue().partition())
+                            .setRecords(new BufferRecords(records)));
+        }
+        return new ProduceRequest()
+                .setTransactionalId(null)
+                .setAcks(acks.code())
+                .setTimeoutMs(timeoutMs)
+                .setTopicData(List.copyOf(topics.values()));
+    }
+}

@@ -1,0 +1,310 @@
+package io.rowlock.client.internal.producer;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.ProducerConfig;
+import io.rowlock.client.RefusedException;
+import io.rowlock.client.SentRecord;
+import io.rowlock.client.TimedOutException;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.Backoff;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
+import io.rowlock.client.internal.network.BrokerAddress;
+import io.rowlock.client.internal.network.BrokerGoneException;
+import io.rowlock.client.internal.producer.ProduceRequestBatches.Part;
+import io.rowlock.net.peer.PeerUnreachableException;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ProduceResponse;
+import io.rowlock.protocol.message.ProduceResponse.BatchIndexAndErrorMessage;
+import io.rowlock.protocol.message.ProduceResponse.LeaderIdAndEpoch;
+import io.rowlock.protocol.message.ProduceResponse.NodeEndpoint;
+import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.protocol.message.ProduceResponse.TopicProduceResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what follows from a broker's answer, or from none: delivered, given up, or sent again, and when. Confined. */
+final class ProduceResponseHandler {
+
+    private final ProducerConfig config;
+    private final ClientMetadata cluster;
+    private final ClientLoop loop;
+    private final ProducerIdManager ids;
+    private final Consumer<List<PendingRecord>> onDone;
+    private final Consumer<Duration> wakeAfter;
+    private final Backoff backoff;
+
+    /**
+     * @param done gets the records that are on their way no longer
+     * @param lookAfter has everything looked over after a pause, when something can be sent again
+     */
+    ProduceResponseHandler(
+            ProducerConfig config,
+            ClientConfig client,
+            ClientMetadata cluster,
+            ClientLoop loop,
+            ProducerIdManager ids,
+            Consumer<List<PendingRecord>> done,
+            Consumer<Duration> lookAfter) {
+        this.config = config;
+        this.cluster = cluster;
+        this.loop = loop;
+        this.ids = ids;
+        this.onDone = done;
+        this.wakeAfter = lookAfter;
+        this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
+    }
+
+    /** No answer came. */
+    void handleFailure(ProduceRequestBatches call, Throwable failure) {
+        boolean notSent = failure instanceof RejectedExecutionException
+                || failure instanceof BrokerGoneException
+                || (failure instanceof PeerUnreachableException unreachable && unreachable.refused());
+        for (Part part : call.parts()) {
+            if (failure instanceof ClientException refusal && !notSent) {
+                rejectBatch(part, refusal);
+                continue;
+            }
+            if (!notSent) {
+                part.batch().markOutcomeUnknown();
+            }
+            retry(part, String.valueOf(failure.getMessage()), null);
+        }
+        cluster.refresh();
+    }
+
+    void handleResponse(ProduceRequestBatches call, ProduceResponse response) {
+        Map<TopicPartition, PartitionProduceResponse> answers = new HashMap<>();
+        for (TopicProduceResponse topic : response.responses()) {
+            topic.partitionResponses()
+                    .forEach(each -> answers.put(new TopicPartition(topic.name(), each.index()), each));
+        }
+        for (Part part : call.parts()) {
+            PartitionProduceResponse answer = answers.get(
+                    new TopicPartition(part.queue().topic(), part.queue().partition()));
+            if (answer == null) {
+                part.batch().markOutcomeUnknown();
+                retry(part, "the broker said nothing of this partition", null);
+            } else {
+                handleResponse(part, answer, response.nodeEndpoints());
+            }
+        }
+    }
+
+    private void handleResponse(Part part, PartitionProduceResponse answer, List<NodeEndpoint> endpoints) {
+        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+        switch (error) {
+            case NONE, DUPLICATE_SEQUENCE_NUMBER -> handleSuccess(part, answer);
+            case MESSAGE_TOO_LARGE -> handleTooLarge(part, answer);
+            case INVALID_RECORD, INVALID_TIMESTAMP -> handleInvalidRecords(part, answer);
+            case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH ->
+                handleUnknownProducer(part, rejection(part, answer));
+            case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND -> {
+                part.batch().markOutcomeUnknown();
+                retry(part, reason(answer), null);
+            }
+            default -> {
+                if (error.isRetriable()) {
+                    // Who is deposed as leader refuses what it has written, too, and the next leader may have it.
+                    part.batch().markOutcomeUnknown();
+                    retry(part, reason(answer), applyLeaderHint(part, answer.currentLeader(), endpoints));
+                } else {
+                    rejectBatch(part, rejection(part, answer));
+                }
+            }
+        }
+    }
+
+    private void handleSuccess(Part part, PartitionProduceResponse answer) {
+        List<PendingRecord> records = part.batch().records();
+        part.queue().onDelivered(part.batch());
+        for (int i = 0; i < records.size(); i++) {
+            PendingRecord record = records.get(i);
+            record.result()
+                    .complete(new SentRecord(
+                            part.queue().topic(),
+                            part.queue().partition(),
+                            answer.baseOffset() < 0 ? SentRecord.UNKNOWN : answer.baseOffset() + i,
+                            answer.logAppendTimeMs() < 0 ? record.timestampMillis() : answer.logAppendTimeMs()));
+        }
+        onDone.accept(records);
+    }
+
+    private void handleTooLarge(Part part, PartitionProduceResponse answer) {
+        if (part.batch().records().size() == 1) {
+            rejectSentRecords(part, rejection(part, answer));
+        } else {
+            part.queue().split(part.batch());
+        }
+    }
+
+    /** Nothing of the batch is written, but only some of its records are at fault (KIP-467): the others go again without them. */
+    private void handleInvalidRecords(Part part, PartitionProduceResponse answer) {
+        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+        Map<Integer, PendingRecord> atFault = new HashMap<>();
+        List<PendingRecord> records = part.batch().records();
+        for (BatchIndexAndErrorMessage each : answer.recordErrors()) {
+            if (each.batchIndex() >= 0 && each.batchIndex() < records.size()) {
+                PendingRecord record = records.get(each.batchIndex());
+                atFault.put(each.batchIndex(), record);
+                String message = each.batchIndexErrorMessage();
+                fail(record, newRejection(part, error, message == null ? answer.errorMessage() : message));
+            }
+        }
+        if (atFault.isEmpty() || atFault.size() == records.size()) {
+            rejectSentRecords(part, rejection(part, answer));
+            return;
+        }
+        part.queue().retryWithout(part.batch(), atFault.keySet());
+        onDone.accept(List.copyOf(atFault.values()));
+    }
+
+    /**
+     * The broker does not know what came before. A batch that was never tried without an answer is not written, and goes as the
+     * first one of another producer; of others nobody can tell any more.
+     */
+    private void handleUnknownProducer(Part part, ClientException refusal) {
+        ids.invalidate(part.batch().producer());
+        if (part.batch().mayBeWritten()) {
+            failBatch(part.queue(), part.batch(), refusal);
+        } else {
+            part.queue().requeue(part.batch());
+        }
+    }
+
+    /** @return whether the broker told where the leader is, which nobody knew here */
+    private boolean applyLeaderHint(Part part, LeaderIdAndEpoch now, List<NodeEndpoint> endpoints) {
+        BrokerAddress address = endpoints.stream()
+                .filter(node -> node.nodeId() == now.leaderId())
+                .findFirst()
+                .map(node -> new BrokerAddress(node.host(), node.port()))
+                .orElse(null);
+        return now.leaderId() >= 0
+                && cluster.applyLeaderHint(
+                        part.queue().topic(),
+                        part.queue().partition(),
+                        new Leader(now.leaderId(), now.leaderEpoch()),
+                        address);
+    }
+
+    /** @param moved null where this has nothing to do with the leader */
+    private void retry(Part part, String reason, @Nullable Boolean moved) {
+        long now = loop.now();
+        PartitionQueue queue = part.queue();
+        if (part.batch().isExpired(now)) {
+            failBatch(queue, part.batch(), late(reason));
+            return;
+        }
+        boolean known = moved != null && moved;
+        if (moved != null && !known) {
+            cluster.refresh();
+        }
+        // Once at once: a second refusal means that this broker is not the leader yet.
+        Duration pause =
+                known && queue.failures() == 0 ? Duration.ZERO : backoff.pause(queue.failures() + 1, loop.random());
+        queue.retryAfter(reason, pause, now);
+        wakeAfter.accept(pause);
+    }
+
+    /** Gives up what was sent, for a fault of its own that those held back need not have. */
+    private void rejectSentRecords(Part part, ClientException refusal) {
+        if (part.queue().retryHeldBack(part.batch())) {
+            List<PendingRecord> sent = part.batch().records();
+            sent.forEach(record -> fail(record, refusal));
+            onDone.accept(sent);
+        } else {
+            rejectBatch(part, refusal);
+        }
+    }
+
+    private void rejectBatch(Part part, ClientException refusal) {
+        failBatch(part.queue(), part.batch(), refusal);
+    }
+
+    /** Gives up a batch to which no answer is awaited any more. */
+    private void failBatch(PartitionQueue queue, ProducerBatch batch, ClientException why) {
+        if (batch.mayBeWritten()) {
+            ids.invalidate(batch.producer());
+            queue.onOutcomeUnknown();
+        } else {
+            queue.onRejected();
+        }
+        batch.all().forEach(record -> fail(record, why));
+        onDone.accept(batch.all());
+    }
+
+    /** Gives up everything of a partition. */
+    void failAll(PartitionQueue queue, ClientException why) {
+        ProducerBatch tried = queue.current();
+        if (tried != null && !queue.isInFlight()) {
+            failBatch(queue, tried, why);
+        }
+        List<PendingRecord> waiting = queue.takeWaiting();
+        waiting.forEach(record -> fail(record, why));
+        onDone.accept(waiting);
+    }
+
+    /** Tells the senders of all records of a partition that nobody will hear of them any more. */
+    void abort(PartitionQueue queue, ClientException why) {
+        ProducerBatch tried = queue.current();
+        if (tried != null && queue.isInFlight()) {
+            tried.all().forEach(record -> fail(record, why));
+        }
+        failAll(queue, why);
+    }
+
+    /**
+     * Tells the senders of records whose time is over. Their batch goes on while others in it have time left, and while it is under
+     * way, since the next batch depends on its answer.
+     */
+    void checkDeadline(PartitionQueue queue, long nowNanos) {
+        ProducerBatch tried = queue.current();
+        if (tried != null && tried.isExpired(nowNanos) && !queue.isInFlight()) {
+            failBatch(queue, tried, late(queue.lastReason()));
+        } else if (tried != null) {
+            tried.all().stream()
+                    .filter(record ->
+                            record.isExpired(nowNanos) && !record.result().isDone())
+                    .forEach(record -> fail(record, late(queue.lastReason())));
+        }
+        late(queue.takeExpired(nowNanos), queue.lastReason());
+    }
+
+    /** These are on their way no longer. */
+    void late(List<PendingRecord> records, String reason) {
+        records.forEach(record -> fail(record, late(reason)));
+        onDone.accept(records);
+    }
+
+    TimedOutException late(String reason) {
+        return new TimedOutException(
+                "not delivered within " + config.deliveryTimeout().toMillis() + " ms: " + reason, null);
+    }
+
+    private static void fail(PendingRecord record, ClientException why) {
+        record.result().completeExceptionally(why);
+    }
+
+    private static RefusedException rejection(Part part, PartitionProduceResponse answer) {
+        return newRejection(part, ErrorCode.forCode(answer.errorCode()), answer.errorMessage());
+    }
+
+    private static RefusedException newRejection(Part part, ErrorCode error, @Nullable String message) {
+        return new RefusedException(
+                error,
+                part.queue() + " does not take the record: " + error + ", "
+                        + (message == null ? error.defaultMessage() : message));
+    }
+
+    private static String reason(PartitionProduceResponse answer) {
+        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+        return error + ", " + (answer.errorMessage() == null ? error.defaultMessage() : answer.errorMessage());
+    }
+}

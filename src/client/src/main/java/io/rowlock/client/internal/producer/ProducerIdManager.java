@@ -1,0 +1,104 @@
+package io.rowlock.client.internal.producer;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.RefusedException;
+import io.rowlock.client.internal.Backoff;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.network.BrokerConnection;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.InitProducerIdRequest;
+import io.rowlock.protocol.message.InitProducerIdResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Gets a producer its identity, and another one when brokers cannot tell its batches apart any more. Confined. */
+final class ProducerIdManager {
+
+    private static final long NONE = -1;
+
+    private final ClientConfig config;
+    private final ClientMetadata cluster;
+    private final ClientLoop loop;
+    private final Backoff backoff;
+    private final Runnable onChange;
+    private @Nullable ProducerIdAndEpoch current;
+    private @Nullable ClientException fatalError;
+    private boolean requestInFlight;
+    private int failures;
+    private boolean closed;
+
+    /** @param changed run when there is an identity, or a refusal */
+    ProducerIdManager(ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable changed) {
+        this.config = config;
+        this.cluster = cluster;
+        this.loop = loop;
+        this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
+        this.onChange = changed;
+    }
+
+    /** Null while there is none; then it is asked for. */
+    @Nullable
+    ProducerIdAndEpoch current() {
+        if (current == null && fatalError == null && !requestInFlight) {
+            requestInFlight = true;
+            requestProducerId();
+        }
+        return current;
+    }
+
+    /** Why there will be none; null unless a broker said so. */
+    @Nullable
+    ClientException fatalError() {
+        return fatalError;
+    }
+
+    /** Nothing new is sent as {@code spent}: what was sent last may be written or not. */
+    void invalidate(@Nullable ProducerIdAndEpoch spent) {
+        if (spent != null && spent.equals(current)) {
+            current = null;
+        }
+    }
+
+    private void requestProducerId() {
+        if (closed) {
+            return;
+        }
+        InitProducerIdRequest request = new InitProducerIdRequest()
+                .setTransactionalId(null)
+                .setTransactionTimeoutMs(Integer.MAX_VALUE)
+                .setProducerId(NONE)
+                .setProducerEpoch((short) NONE);
+        BrokerConnection broker = cluster.anyNode();
+        ClientLoop.whenDone(
+                broker.send(ClientApi.INIT_PRODUCER_ID, request, InitProducerIdResponse.class, config.requestTimeout()),
+                (answer, failure) -> {
+                    ErrorCode error = failure == null ? ErrorCode.forCode(answer.errorCode()) : ErrorCode.NONE;
+                    if (failure != null || error.isRetriable()) {
+                        failures++;
+                        cluster.avoid(broker);
+                        loop.schedule(backoff.pause(failures, loop.random()), this::requestProducerId);
+                    } else {
+                        handleResponse(answer, error);
+                    }
+                });
+    }
+
+    private void handleResponse(InitProducerIdResponse answer, ErrorCode error) {
+        requestInFlight = false;
+        failures = 0;
+        if (error == ErrorCode.NONE) {
+            current = new ProducerIdAndEpoch(answer.producerId(), answer.producerEpoch());
+        } else {
+            fatalError = new RefusedException(
+                    error, "the cluster gives this producer no id: " + error + ", " + error.defaultMessage());
+        }
+        onChange.run();
+    }
+
+    /** Asks no more. */
+    void close() {
+        closed = true;
+    }
+}

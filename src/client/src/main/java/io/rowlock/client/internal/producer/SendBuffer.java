@@ -1,0 +1,79 @@
+package io.rowlock.client.internal.producer;
+
+import io.rowlock.client.ClientException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Bounds what records on their way take together: those that do not fit wait in line, in order. Confined. */
+final class SendBuffer {
+
+    /** Whoever has more in line does not look at what becomes of them. */
+    static final int WAITING_MAX = 100_000;
+
+    private final long bytesMax;
+    private final Consumer<PendingRecord> admit;
+    private final Deque<PendingRecord> waiting = new ArrayDeque<>();
+    private long bytes;
+    private int records;
+
+    /** @param admit gets each record when there is room for it */
+    SendBuffer(long bytesMax, Consumer<PendingRecord> admit) {
+        this.bytesMax = bytesMax;
+        this.admit = admit;
+    }
+
+    void add(PendingRecord record) {
+        if (waiting.isEmpty() && fits(record)) {
+            reserve(record);
+        } else if (waiting.size() < WAITING_MAX) {
+            waiting.add(record);
+        } else {
+            record.result()
+                    .completeExceptionally(new ClientException("the buffer is full, and " + WAITING_MAX
+                            + " records wait for room: send further ones when earlier ones are delivered"));
+        }
+    }
+
+    private boolean fits(PendingRecord record) {
+        return bytes + record.bytes() <= bytesMax;
+    }
+
+    private void reserve(PendingRecord record) {
+        bytes += record.bytes();
+        records++;
+        admit.accept(record);
+    }
+
+    /** These are on their way no longer. */
+    void release(List<PendingRecord> done) {
+        done.forEach(record -> bytes -= record.bytes());
+        records -= done.size();
+        while (!waiting.isEmpty() && fits(waiting.getFirst())) {
+            reserve(waiting.remove());
+        }
+    }
+
+    /** Takes out of the line those whose time is over. */
+    List<PendingRecord> takeExpired(long nowNanos) {
+        List<PendingRecord> late = new ArrayList<>();
+        while (!waiting.isEmpty() && waiting.getFirst().isExpired(nowNanos)) {
+            late.add(waiting.remove());
+        }
+        return late;
+    }
+
+    /** Takes all out of the line. */
+    List<PendingRecord> takeWaiting() {
+        List<PendingRecord> all = List.copyOf(waiting);
+        waiting.clear();
+        return all;
+    }
+
+    /** Whether no record is on its way or in line. */
+    boolean isEmpty() {
+        return records == 0 && waiting.isEmpty();
+    }
+}

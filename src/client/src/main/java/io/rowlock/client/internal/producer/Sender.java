@@ -1,0 +1,254 @@
+package io.rowlock.client.internal.producer;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.OutgoingRecord;
+import io.rowlock.client.ProducerConfig;
+import io.rowlock.client.RefusedException;
+import io.rowlock.client.SentRecord;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
+import io.rowlock.client.internal.network.BrokerConnection;
+import io.rowlock.client.internal.network.BrokerGoneException;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ProduceResponse;
+import io.rowlock.protocol.record.CompressionType;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Brings a producer's records to the leaders of their partitions. It looks over what waits whenever something changed (a record, an
+ * answer, metadata, the time), and sends what can be sent then. Confined but for {@link #send}.
+ */
+public final class Sender {
+
+    /** How precisely a delivery's time is kept, as a part of it. */
+    private static final int CHECKS_PER_TIMEOUT = 20;
+
+    private static final Duration CHECK_INTERVAL_MIN = Duration.ofMillis(5);
+
+    private final ProducerConfig config;
+    private final ClientConfig client;
+    private final ClientMetadata cluster;
+    private final ClientLoop loop;
+    private final ProducerIdManager ids;
+    private final SendBuffer buffer;
+    private final RecordRouter router;
+    private final ProduceResponseHandler responses;
+    private final Map<Integer, BrokerSendState> targets = new HashMap<>();
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private final Runnable metadataChanged = this::wake;
+    private Scheduler.Timer deadlines = () -> false;
+    private boolean deadlineCheckScheduled;
+    private boolean runScheduled;
+    private boolean closing;
+
+    public Sender(ProducerConfig config, ClientConfig client, ClientMetadata cluster, ClientLoop loop) {
+        this.config = config;
+        this.client = client;
+        this.cluster = cluster;
+        this.loop = loop;
+        this.router = new RecordRouter(config, cluster, loop, this::failRecords);
+        this.buffer = new SendBuffer(config.bufferBytes(), this::admit);
+        this.ids = new ProducerIdManager(client, cluster, loop, this::wake);
+        this.responses = new ProduceResponseHandler(
+                config, client, cluster, loop, ids, this::done, pause -> loop.schedule(pause, this::wake));
+        loop.loop().execute(() -> cluster.addListener(metadataChanged));
+    }
+
+    /** Any thread. Completes on the loop when the record is delivered, or will not be. */
+    public CompletionStage<SentRecord> send(OutgoingRecord record) {
+        PendingRecord pending = new PendingRecord(
+                record,
+                loop.clock().wallMillis(),
+                loop.now() + config.deliveryTimeout().toNanos());
+        loop.loop().execute(() -> accept(pending));
+        return pending.result();
+    }
+
+    private void accept(PendingRecord record) {
+        if (closing) {
+            record.result().completeExceptionally(new ClientException("the producer is closed"));
+        } else if (record.bytes() > config.recordBytesMax()) {
+            record.result()
+                    .completeExceptionally(new RefusedException(
+                            ErrorCode.MESSAGE_TOO_LARGE,
+                            "a record takes " + record.bytes() + " bytes, which is more than recordBytesMax ("
+                                    + config.recordBytesMax() + ")"));
+        } else {
+            buffer.add(record);
+            scheduleDeadlineCheck();
+        }
+    }
+
+    /** There is room for it. */
+    private void admit(PendingRecord record) {
+        router.add(record);
+        wake();
+    }
+
+    /** Looks over everything once what is queued on the loop now is done, so that what comes together goes together. */
+    private void wake() {
+        if (!runScheduled) {
+            runScheduled = true;
+            loop.loop().execute(this::runOnce);
+        }
+    }
+
+    private void runOnce() {
+        runScheduled = false;
+        if (drained.isDone()) {
+            // What failed after the end is not sent again: its senders were told that it is given up.
+            return;
+        }
+        router.route();
+        ClientException refusal = ids.fatalError();
+        if (refusal != null) {
+            router.queues().forEach(queue -> responses.failAll(queue, refusal));
+        } else if (!config.isIdempotent() || ids.current() != null) {
+            sendReadyBatches();
+        }
+    }
+
+    private void sendReadyBatches() {
+        long now = loop.now();
+        Map<Integer, ProduceRequestBatches> calls = new LinkedHashMap<>();
+        for (PartitionQueue queue : router.queues()) {
+            if (!queue.isReady(now)) {
+                continue;
+            }
+            Leader leader = router.leader(queue);
+            if (!leader.isKnown() || cluster.node(leader.nodeId()) == null) {
+                cluster.refresh();
+                continue;
+            }
+            ProduceRequestBatches call = calls.computeIfAbsent(leader.nodeId(), id -> new ProduceRequestBatches());
+            if (target(leader.nodeId()).canSend(now) && !call.isFull()) {
+                call.add(queue, queue.startAttempt(config.isIdempotent() ? ids.current() : null));
+            }
+        }
+        calls.forEach((node, call) -> {
+            if (!call.parts().isEmpty()) {
+                sendRequest(node, call);
+            }
+        });
+    }
+
+    private BrokerSendState target(int node) {
+        return targets.computeIfAbsent(node, id -> new BrokerSendState());
+    }
+
+    private void sendRequest(int node, ProduceRequestBatches call) {
+        BrokerSendState target = target(node);
+        target.onRequestSent();
+        CompletionStage<ProduceResponse> answering = encode(call).thenCompose(request -> {
+            BrokerConnection broker = cluster.node(node);
+            return broker == null
+                    ? CompletableFuture.failedFuture(new BrokerGoneException("node " + node))
+                    : broker.send(ClientApi.PRODUCE, request, ProduceResponse.class, client.requestTimeout());
+        });
+        ClientLoop.whenDone(answering, (answer, failure) -> {
+            target.onResponse();
+            if (failure != null) {
+                responses.handleFailure(call, failure);
+            } else {
+                throttle(target, answer.throttleTimeMs());
+                responses.handleResponse(call, answer);
+            }
+            wake();
+        });
+    }
+
+    /** Compressing takes a processor for too long for an event loop. */
+    private CompletionStage<ProduceRequest> encode(ProduceRequestBatches call) {
+        int timeoutMs = (int) client.requestTimeout().toMillis();
+        Supplier<ProduceRequest> encoding = () -> {
+            try {
+                return call.encode(config, timeoutMs);
+            } catch (RuntimeException | LinkageError e) {
+                throw new ClientException("records cannot be written as " + config.compression() + ": " + e, e);
+            }
+        };
+        return config.compression() == CompressionType.NONE
+                ? CompletableFuture.supplyAsync(encoding, Runnable::run)
+                : loop.runOnWorker(encoding);
+    }
+
+    private void throttle(BrokerSendState target, int pauseMs) {
+        if (pauseMs > 0) {
+            Duration pause = Duration.ofMillis(pauseMs);
+            target.throttle(pause, loop.now());
+            loop.schedule(pause, this::wake);
+        }
+    }
+
+    private void failRecords(List<PendingRecord> records, ClientException why) {
+        records.forEach(record -> record.result().completeExceptionally(why));
+        done(records);
+    }
+
+    private void done(List<PendingRecord> records) {
+        buffer.release(records);
+        if (closing && buffer.isEmpty()) {
+            finish();
+        }
+    }
+
+    private void scheduleDeadlineCheck() {
+        if (!deadlineCheckScheduled) {
+            deadlineCheckScheduled = true;
+            Duration interval = config.deliveryTimeout().dividedBy(CHECKS_PER_TIMEOUT);
+            deadlines = loop.schedule(
+                    interval.compareTo(CHECK_INTERVAL_MIN) < 0 ? CHECK_INTERVAL_MIN : interval, this::checkDeadlines);
+        }
+    }
+
+    private void checkDeadlines() {
+        deadlineCheckScheduled = false;
+        long now = loop.now();
+        for (PendingRecord record : buffer.takeExpired(now)) {
+            record.result().completeExceptionally(responses.late("the buffer had no room for it"));
+        }
+        router.takeExpired(now).forEach((topic, records) -> responses.late(records, router.unroutedReason(topic)));
+        router.queues().forEach(queue -> responses.checkDeadline(queue, now));
+        if (!buffer.isEmpty()) {
+            scheduleDeadlineCheck();
+            wake();
+        }
+    }
+
+    /** Takes no more records; completes when all others are delivered or given up, after {@code limit} at the latest. */
+    public CompletionStage<Void> close(Duration limit) {
+        loop.loop().execute(() -> {
+            closing = true;
+            if (buffer.isEmpty()) {
+                finish();
+            } else {
+                loop.schedule(limit, this::finish);
+            }
+        });
+        return drained;
+    }
+
+    private void finish() {
+        if (drained.complete(null)) {
+            deadlines.cancel();
+            ids.close();
+            cluster.removeListener(metadataChanged);
+            ClientException closed = new ClientException("the producer was closed before the record was delivered");
+            buffer.takeWaiting().forEach(record -> record.result().completeExceptionally(closed));
+            failRecords(router.takeUnrouted(), closed);
+            router.queues().forEach(queue -> responses.abort(queue, closed));
+        }
+    }
+}

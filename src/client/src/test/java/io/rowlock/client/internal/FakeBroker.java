@@ -1,0 +1,242 @@
+package io.rowlock.client.internal;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.client.internal.metadata.OffsetLookup;
+import io.rowlock.client.internal.network.ClientApi;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.BufferRecords;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ApiVersionsResponse;
+import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
+import io.rowlock.protocol.message.FetchRequest;
+import io.rowlock.protocol.message.FetchRequest.FetchPartition;
+import io.rowlock.protocol.message.FetchRequest.FetchTopic;
+import io.rowlock.protocol.message.FetchResponse;
+import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;
+import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.protocol.message.ListOffsetsRequest;
+import io.rowlock.protocol.message.ListOffsetsResponse;
+import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
+import io.rowlock.protocol.message.MetadataRequest;
+import io.rowlock.protocol.message.MetadataResponse;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The far end of a client's connections: a broker whose only topic has partitions that never end, and which counts what it is asked for. */
+public final class FakeBroker implements PeerNetwork {
+
+    public static final String TOPIC = "endless";
+    public static final int BATCH_RECORDS = 10;
+    public static final int BATCH_BYTES = 10_000;
+    /** What it says is the latest offset, though there is more. */
+    public static final long LATEST = 1_000;
+    /** Between a request and its answer. */
+    public static final Duration DELAY = Duration.ofMillis(1);
+
+    private final Scheduler scheduler;
+    private final int partitions;
+    /** What becomes of the answer for a partition on its way, by its index. */
+    public final Map<Integer, UnaryOperator<PartitionData>> spoilt = new HashMap<>();
+
+    /** What it answers to everything else, and to questions for offsets. */
+    public final Map<ApiKey, UnaryOperator<ApiMessage>> others = new EnumMap<>(ApiKey.class);
+
+    /** All brokers, by their ids, as this one says. */
+    final Map<Integer, String> hosts = new HashMap<>(Map.of(1, "broker"));
+
+    /** Who leads all partitions, as this one says. */
+    int leader = 1;
+
+    int leaderEpoch;
+
+    private final List<CompletableFuture<Void>> connections = new ArrayList<>();
+
+    /** Another one is that of a topic made anew. */
+    public UUID topicId = new UUID(1, 1);
+
+    /** The topic's id as it tells it, where that is out of date. */
+    public @Nullable UUID describedId;
+
+    /** What it says of the topic. */
+    public ErrorCode topicError = ErrorCode.NONE;
+
+    /** Between a request and its answer, where that is not {@link #DELAY}. */
+    public final Map<ApiKey, Duration> delays = new EnumMap<>(ApiKey.class);
+
+    /** The topics that somebody wanted to know of last. */
+    public List<String> described = List.of();
+
+    public int fetches;
+    public long fetchedBytes;
+
+    public FakeBroker(Scheduler scheduler, int partitions) {
+        this.scheduler = scheduler;
+        this.partitions = partitions;
+    }
+
+    @Override
+    public CompletionStage<PeerConnection> connect(String host, int port, Duration limit) {
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        connections.add(closed);
+        return CompletableFuture.completedFuture(new PeerConnection() {
+            @Override
+            public CompletionStage<ApiMessage> send(ApiKey api, short version, ApiMessage request, Duration patience) {
+                CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+                scheduler.schedule(delays.getOrDefault(api, DELAY), () -> answer.complete(answer(api, request)));
+                return answer;
+            }
+
+            @Override
+            public CompletionStage<Void> closed() {
+                return closed;
+            }
+
+            @Override
+            public void close() {
+                closed.complete(null);
+            }
+        });
+    }
+
+    /** Breaks all connections. */
+    public void disconnect() {
+        connections.forEach(each -> each.complete(null));
+    }
+
+    public long openConnections() {
+        return connections.stream().filter(each -> !each.isDone()).count();
+    }
+
+    private ApiMessage answer(ApiKey api, ApiMessage request) {
+        return switch (api) {
+            case API_VERSIONS ->
+                new ApiVersionsResponse()
+                        .setApiKeys(Arrays.stream(ClientApi.values())
+                                .map(each -> new ApiVersion()
+                                        .setApiKey(each.key().id())
+                                        .setMinVersion(each.minVersion())
+                                        .setMaxVersion(each.maxVersion()))
+                                .toList());
+            case METADATA -> metadata((MetadataRequest) request);
+            case LIST_OFFSETS ->
+                others.getOrDefault(api, each -> beginnings((ListOffsetsRequest) each))
+                        .apply(request);
+            case FETCH -> records((FetchRequest) request);
+            default -> others.getOrDefault(api, FakeBroker::unexpected).apply(request);
+        };
+    }
+
+    private static ApiMessage unexpected(ApiMessage request) {
+        throw new IllegalArgumentException("nobody should ask for " + request);
+    }
+
+    private MetadataResponse metadata(MetadataRequest request) {
+        described = request.topics() == null
+                ? List.of()
+                : request.topics().stream()
+                        .map(topic -> String.valueOf(topic.name()))
+                        .toList();
+        MetadataResponseTopic topic = new MetadataResponseTopic()
+                .setName(TOPIC)
+                .setTopicId(describedId == null ? topicId : describedId)
+                .setErrorCode(topicError.code())
+                .setPartitions(IntStream.range(0, topicError == ErrorCode.NONE ? partitions : 0)
+                        .mapToObj(index -> new MetadataResponsePartition()
+                                .setPartitionIndex(index)
+                                .setLeaderId(leader)
+                                .setLeaderEpoch(leaderEpoch))
+                        .toList());
+        return new MetadataResponse()
+                .setBrokers(hosts.entrySet().stream()
+                        .map(host -> new MetadataResponseBroker()
+                                .setNodeId(host.getKey())
+                                .setHost(host.getValue())
+                                .setPort(9092))
+                        .toList())
+                .setTopics(new ArrayList<>(
+                        request.topics() == null || request.topics().isEmpty() ? List.of() : List.of(topic)));
+    }
+
+    private static ListOffsetsResponse beginnings(ListOffsetsRequest request) {
+        return offsets(request, timestamp -> timestamp == OffsetLookup.LATEST ? LATEST : 0);
+    }
+
+    /** The answer with the offset that each timestamp has. */
+    public static ListOffsetsResponse offsets(ListOffsetsRequest request, LongUnaryOperator offsetAt) {
+        return new ListOffsetsResponse()
+                .setTopics(request.topics().stream()
+                        .map(topic -> new ListOffsetsTopicResponse()
+                                .setName(topic.name())
+                                .setPartitions(topic.partitions().stream()
+                                        .map(partition -> new ListOffsetsPartitionResponse()
+                                                .setPartitionIndex(partition.partitionIndex())
+                                                .setOffset(offsetAt.applyAsLong(partition.timestamp())))
+                                        .toList()))
+                        .toList());
+    }
+
+    /** Without a session, so that each request names all that is wanted. */
+    private FetchResponse records(FetchRequest request) {
+        fetches++;
+        List<FetchableTopicResponse> topics = new ArrayList<>();
+        int left = request.maxBytes();
+        for (FetchTopic topic : request.topics()) {
+            List<PartitionData> answers = new ArrayList<>();
+            topics.add(new FetchableTopicResponse().setTopicId(topic.topicId()).setPartitions(answers));
+            for (FetchPartition partition : topic.partitions()) {
+                if (!topic.topicId().equals(topicId)) {
+                    answers.add(new PartitionData()
+                            .setPartitionIndex(partition.partition())
+                            .setErrorCode(ErrorCode.UNKNOWN_TOPIC_ID.code()));
+                    continue;
+                }
+                ByteBuf records = Unpooled.buffer();
+                long offset = partition.fetchOffset() / BATCH_RECORDS * BATCH_RECORDS;
+                while (left > 0 && records.readableBytes() + BATCH_BYTES <= partition.partitionMaxBytes()) {
+                    ByteBuf batch = batch(offset);
+                    records.writeBytes(batch);
+                    offset += BATCH_RECORDS;
+                    left -= BATCH_BYTES;
+                }
+                fetchedBytes += records.readableBytes();
+                answers.add(spoilt.getOrDefault(partition.partition(), UnaryOperator.identity())
+                        .apply(new PartitionData()
+                                .setPartitionIndex(partition.partition())
+                                .setRecords(new BufferRecords(records))));
+            }
+        }
+        return new FetchResponse().setResponses(topics);
+    }
+
+    /** A little less than {@link #BATCH_BYTES}. */
+    static ByteBuf batch(long offset) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE).baseOffset(offset);
+        for (int i = 0; i < BATCH_RECORDS; i++) {
+            batch.add(0, null, new byte[BATCH_BYTES / BATCH_RECORDS - 20]);
+        }
+        return batch.build();
+    }
+}

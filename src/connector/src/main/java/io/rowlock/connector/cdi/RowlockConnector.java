@@ -1,0 +1,172 @@
+package io.rowlock.connector.cdi;
+
+import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.connector.Rowlock;
+import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.RowlockOutgoingConfiguration;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.Attribute;
+import io.rowlock.connector.config.AttributeCheck;
+import io.rowlock.connector.config.AttributeSources;
+import io.rowlock.connector.config.ResolvedConfig;
+import io.rowlock.connector.converter.ChannelSignatures;
+import io.rowlock.connector.incoming.Broadcast;
+import io.rowlock.connector.incoming.IncomingChannel;
+import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.outgoing.OutgoingChannel;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
+import io.smallrye.reactive.messaging.connector.InboundConnector;
+import io.smallrye.reactive.messaging.connector.OutboundConnector;
+import io.smallrye.reactive.messaging.health.HealthReport;
+import io.smallrye.reactive.messaging.health.HealthReport.HealthReportBuilder;
+import io.smallrye.reactive.messaging.health.HealthReporter;
+import io.smallrye.reactive.messaging.providers.connectors.ExecutionHolder;
+import io.vertx.core.Vertx;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Flow;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
+
+/**
+ * The connector {@code rowlock}: channels that read and write topics of Rowlock, or of Apache Kafka. {@code docs/develop/connector.md} says how
+ * to use it, and lists the attributes.
+ */
+@ApplicationScoped
+@Connector(Rowlock.NAME)
+public class RowlockConnector implements InboundConnector, OutboundConnector, HealthReporter {
+
+    private static final Duration BROADCAST_SUBSCRIBE_TIMEOUT = Duration.ofSeconds(10);
+
+    private final List<IncomingChannel> incoming = new CopyOnWriteArrayList<>();
+    private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
+
+    @Inject
+    ExecutionHolder execution;
+
+    @Inject
+    ApplicationBeans beans;
+
+    @Inject
+    BeanManager beanManager;
+
+    @Inject
+    Instance<OpenTelemetry> telemetries;
+
+    /** @throws IllegalArgumentException if an attribute is not what it can be; the application does not start then */
+    @Override
+    public Flow.Publisher<? extends Message<?>> getPublisher(Config config) {
+        ResolvedConfig resolved = resolve(config, Direction.INCOMING);
+        RowlockIncomingConfiguration settings = new RowlockIncomingConfiguration(resolved.config());
+        MigrationCheck migration = new MigrationCheck(beanManager);
+        migration.checkIncoming(
+                settings.getChannel(), IncomingChannel.configuredGroup(settings).orElse(""));
+        IncomingChannel channel = new IncomingChannel(
+                vertx(),
+                settings,
+                resolved.attributes(),
+                telemetry(),
+                beans,
+                migration.addsSmallRyeMetadata(settings.getChannel()));
+        incoming.add(channel);
+        Multi<? extends Message<?>> messages = channel.messages();
+        if (!settings.getBroadcast()) {
+            return messages;
+        }
+        int methods = new ChannelSignatures(beanManager)
+                .incomingMethods(settings.getChannel())
+                .size();
+        return Broadcast.of(messages, methods, BROADCAST_SUBSCRIBE_TIMEOUT);
+    }
+
+    /** @throws IllegalArgumentException if an attribute is not what it can be; the application does not start then */
+    @Override
+    public Flow.Subscriber<? extends Message<?>> getSubscriber(Config config) {
+        ResolvedConfig resolved = resolve(config, Direction.OUTGOING);
+        RowlockOutgoingConfiguration settings = new RowlockOutgoingConfiguration(resolved.config());
+        new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
+        OutgoingChannel channel = new OutgoingChannel(vertx(), settings, resolved.attributes(), telemetry(), beans);
+        outgoing.add(channel);
+        return channel.subscriber();
+    }
+
+    private ResolvedConfig resolve(Config config, Direction direction) {
+        Config root = ConfigProvider.getConfig();
+        if (incoming.isEmpty() && outgoing.isEmpty()) {
+            new MigrationCheck(beanManager).checkApplication(root);
+        }
+        String channel = config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class);
+        Map<String, Attribute> attributes = AttributeSources.collect(channel, config, root, beans);
+        return ResolvedConfig.of(config, AttributeCheck.check(channel, direction, attributes, root));
+    }
+
+    private OpenTelemetry telemetry() {
+        return telemetries.isResolvable() ? telemetries.get() : GlobalOpenTelemetry.get();
+    }
+
+    private Vertx vertx() {
+        return execution.vertx().getDelegate();
+    }
+
+    @Override
+    public HealthReport getStartup() {
+        return report(ChannelHealth::reportStartup);
+    }
+
+    @Override
+    public HealthReport getReadiness() {
+        return report(ChannelHealth::reportReadiness);
+    }
+
+    @Override
+    public HealthReport getLiveness() {
+        return report(ChannelHealth::reportLiveness);
+    }
+
+    private HealthReport report(BiConsumer<ChannelHealth, HealthReportBuilder> what) {
+        HealthReportBuilder report = HealthReport.builder();
+        incoming.forEach(channel -> what.accept(channel.health(), report));
+        outgoing.forEach(channel -> what.accept(channel.health(), report));
+        return report.build();
+    }
+
+    /** Incoming channels first: what they have in process may still write to the others. */
+    void close(
+            @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(50) @BeforeDestroyed(ApplicationScoped.class)
+                    Object applicationEnds) {
+        closeAll(incoming, IncomingChannel::close);
+        closeAll(outgoing, OutgoingChannel::close);
+    }
+
+    /** Each has a limit of its own. */
+    private static <T> void closeAll(Collection<T> channels, Function<T, Uni<Void>> close) {
+        Multi.createFrom()
+                .iterable(channels)
+                .onItem()
+                .transformToUni(close::apply)
+                .merge(Math.max(1, channels.size()))
+                .collect()
+                .last()
+                .await()
+                .indefinitely();
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.connector.cdi;
+
+import org.jspecify.annotations.NullMarked;

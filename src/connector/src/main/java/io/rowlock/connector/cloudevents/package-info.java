@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.connector.cloudevents;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package io.rowlock.connector.commit;
+
+import io.rowlock.client.Consumer;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.CheckpointStore;
+import io.rowlock.connector.CheckpointStore.Checkpoint;
+import io.rowlock.connector.CommitHandler;
+import io.rowlock.connector.commit.CheckpointedPartition.Snapshot;
+import io.rowlock.connector.serde.DefaultSerde;
+import io.rowlock.connector.support.Timers;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code commit-strategy=checkpoint}: keeps offsets together with what the application has made of all records before them, so that both go on
+ * from the same place. The group's own offsets follow, for those who watch how far it is. Thread-safe.
+ */
+public final class CheckpointCommitHandler<S> implements CommitHandler {
+
+    private static final System.Logger LOG = System.getLogger(CheckpointCommitHandler.class.getName());
+
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+
+    private final CheckpointStore store;
+    private final Class<S> type;
+    private final Map<TopicPartition, CheckpointedPartition<S>> partitions = new ConcurrentHashMap<>();
+    /** The last saving; guarded by this. */
+    private CompletionStage<@Nullable Void> lastSave = CompletableFuture.completedStage(null);
+
+    public CheckpointCommitHandler(CheckpointStore store, Class<S> type) {
+        this.store = store;
+        this.type = type;
+    }
+
+    /** Reads nothing of partitions whose state is not known: whatever came of their records would be wrong. */
+    @Override
+    public Uni<Void> assigned(Consumer consumer, Set<TopicPartition> added) {
+        consumer.pause(added);
+        return Uni.createFrom()
+                .deferred(() -> store.load(added))
+                .onFailure()
+                .invoke(failure -> LOG.log(System.Logger.Level.WARNING, "No state of " + added + " yet", failure))
+                .onFailure()
+                .retry()
+                .withBackOff(INITIAL_BACKOFF, MAX_BACKOFF)
+                .withExecutor(Timers.SCHEDULER)
+                .indefinitely()
+                .invoke(found -> {
+                    for (TopicPartition each : added) {
+                        Checkpoint checkpoint = found.get(each);
+                        partitions.put(each, new CheckpointedPartition<>(each, toSnapshot(checkpoint)));
+                        if (checkpoint != null) {
+                            consumer.seek(each, StartOffset.at(checkpoint.offset()));
+                        }
+                    }
+                    consumer.resume(added);
+                })
+                .replaceWithVoid();
+    }
+
+    private @Nullable Snapshot<S> toSnapshot(@Nullable Checkpoint checkpoint) {
+        if (checkpoint == null) {
+            return null;
+        }
+        byte[] state = checkpoint.state();
+        return new Snapshot<>(checkpoint.offset(), state == null ? null : type.cast(DefaultSerde.read(state, type)));
+    }
+
+    @Override
+    public List<Object> metadata(IncomingRecord record) {
+        CheckpointedPartition<S> partition = partitions.get(record.topicPartition());
+        return partition == null ? List.of() : List.of(partition.deliver(record.offset()));
+    }
+
+    @Override
+    public Uni<Void> done(Consumer consumer, IncomingRecord record) {
+        CheckpointedPartition<S> partition = partitions.get(record.topicPartition());
+        return partition != null && partition.complete(record.offset())
+                ? save(consumer, List.of(partition))
+                : Uni.createFrom().voidItem();
+    }
+
+    @Override
+    public Uni<Void> failed(Consumer consumer, IncomingRecord record) {
+        CheckpointedPartition<S> partition = partitions.get(record.topicPartition());
+        if (partition != null) {
+            partition.discardState(record.offset());
+        }
+        return done(consumer, record);
+    }
+
+    @Override
+    public Uni<Void> commitDue(Consumer consumer) {
+        return save(consumer, partitions.values());
+    }
+
+    @Override
+    public Uni<Void> revoked(Consumer consumer, Set<TopicPartition> removed) {
+        List<CheckpointedPartition<S>> gone = removed.stream()
+                .filter(partitions::containsKey)
+                .map(partitions::get)
+                .toList();
+        return save(consumer, gone)
+                .onTermination()
+                .invoke(() -> partitions.keySet().removeAll(removed));
+    }
+
+    @Override
+    public Uni<Void> lost(Consumer consumer, Set<TopicPartition> removed) {
+        partitions.keySet().removeAll(removed);
+        return Uni.createFrom().voidItem();
+    }
+
+    /** One after the other, so that nothing is overtaken by what is older. */
+    private synchronized Uni<Void> save(Consumer consumer, Collection<CheckpointedPartition<S>> some) {
+        CompletionStage<@Nullable Void> saving = lastSave.handle((nothing, failure) -> some)
+                .thenCompose(all -> saveNow(consumer, all).subscribeAsCompletionStage());
+        lastSave = saving;
+        return Uni.createFrom().completionStage(saving);
+    }
+
+    private Uni<Void> saveNow(Consumer consumer, Collection<CheckpointedPartition<S>> some) {
+        Map<CheckpointedPartition<S>, Snapshot<S>> due = new HashMap<>();
+        Map<TopicPartition, Checkpoint> checkpoints = new HashMap<>();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (CheckpointedPartition<S> each : some) {
+            Snapshot<S> place = each.unsavedSnapshot();
+            if (place != null) {
+                S state = place.state();
+                due.put(each, place);
+                checkpoints.put(
+                        each.id(), new Checkpoint(place.offset(), state == null ? null : DefaultSerde.write(state)));
+                offsets.put(each.id(), OffsetAndMetadata.of(place.offset()));
+            }
+        }
+        return due.isEmpty()
+                ? Uni.createFrom().voidItem()
+                : store.save(checkpoints)
+                        .invoke(() -> due.forEach(CheckpointedPartition::saved))
+                        .chain(() -> consumer.commit(offsets).onFailure().recoverWithUni(failure -> {
+                            // Reading goes on by the store, not by these.
+                            LOG.log(
+                                    System.Logger.Level.WARNING,
+                                    "Kept, but not committed for the group: {0}, because {1}",
+                                    offsets,
+                                    failure);
+                            return Uni.createFrom().voidItem();
+                        }));
+    }
+}

@@ -1,0 +1,113 @@
+package io.rowlock.connector.commit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.CheckpointStore;
+import io.rowlock.ports.Disk;
+import io.rowlock.ports.RealDisk;
+import io.rowlock.ports.WorkerPool;
+import io.smallrye.mutiny.Uni;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code checkpoint.state-store=file}: a file for each partition, in a directory that all members of the group see. It begins with the offset,
+ * and goes on with the state if there is one, after a byte that is 1 then.
+ */
+public final class FileCheckpointStore implements CheckpointStore {
+
+    static final String DIRECTORY = "checkpoint.file.state-dir";
+
+    @FunctionalInterface
+    private interface DiskTask<T> {
+        T run() throws IOException;
+    }
+
+    private static final int HEADER_BYTES = Long.BYTES + 1;
+
+    private static final System.Logger LOG = System.getLogger(FileCheckpointStore.class.getName());
+
+    /** Daemon threads: those of Mutiny's default pool would delay the JVM's exit by a minute. */
+    private static final WorkerPool WORKERS = WorkerPool.unbounded(
+            "rowlock-checkpoint", failure -> LOG.log(System.Logger.Level.ERROR, "A checkpoint task failed", failure));
+
+    private final Disk disk = new RealDisk();
+    private final Path directory;
+
+    /** @throws IllegalArgumentException without {@link #DIRECTORY} */
+    public FileCheckpointStore(String group, Map<String, String> attributes) {
+        String parent = attributes.get(DIRECTORY);
+        if (parent == null) {
+            throw new IllegalArgumentException("checkpoint.state-store=file needs " + DIRECTORY);
+        }
+        // Groups may have any name.
+        directory = Path.of(parent, URLEncoder.encode(group, UTF_8));
+    }
+
+    private Path file(TopicPartition partition) {
+        return directory.resolve(partition.topic() + "-" + partition.partition());
+    }
+
+    @Override
+    public Uni<Map<TopicPartition, Checkpoint>> load(Set<TopicPartition> partitions) {
+        return onWorker(() -> {
+            Map<TopicPartition, Checkpoint> found = new HashMap<>();
+            for (TopicPartition each : partitions) {
+                Path file = file(each);
+                if (disk.exists(file)) {
+                    found.put(each, read(disk.readAll(file)));
+                }
+            }
+            return found;
+        });
+    }
+
+    private static Checkpoint read(byte[] content) {
+        ByteBuffer buffer = ByteBuffer.wrap(content);
+        long offset = buffer.getLong();
+        byte[] state = buffer.get() == 0 ? null : new byte[buffer.remaining()];
+        if (state != null) {
+            buffer.get(state);
+        }
+        return new Checkpoint(offset, state);
+    }
+
+    @Override
+    public Uni<Void> save(Map<TopicPartition, Checkpoint> checkpoints) {
+        return onWorker(() -> {
+                    disk.createDirectories(directory);
+                    for (Map.Entry<TopicPartition, Checkpoint> each : checkpoints.entrySet()) {
+                        disk.replace(file(each.getKey()), content(each.getValue()));
+                    }
+                    return checkpoints;
+                })
+                .replaceWithVoid();
+    }
+
+    private static byte[] content(Checkpoint checkpoint) {
+        byte @Nullable [] state = checkpoint.state();
+        ByteBuffer buffer = ByteBuffer.allocate(HEADER_BYTES + (state == null ? 0 : state.length));
+        buffer.putLong(checkpoint.offset()).put((byte) (state == null ? 0 : 1));
+        return state == null ? buffer.array() : buffer.put(state).array();
+    }
+
+    private static <T> Uni<T> onWorker(DiskTask<T> task) {
+        return Uni.createFrom()
+                .item(() -> {
+                    try {
+                        return task.run();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                })
+                .runSubscriptionOn(WORKERS);
+    }
+}

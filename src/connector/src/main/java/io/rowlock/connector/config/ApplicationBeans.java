@@ -1,0 +1,144 @@
+package io.rowlock.connector.config;
+
+import io.rowlock.client.RebalanceListener;
+import io.rowlock.connector.CheckpointStore;
+import io.rowlock.connector.CommitHandler;
+import io.rowlock.connector.DeserializationFailureHandler;
+import io.rowlock.connector.FailureHandler;
+import io.rowlock.connector.SerializationFailureHandler;
+import io.rowlock.connector.commit.CheckpointCommitHandler;
+import io.rowlock.connector.commit.FileCheckpointStore;
+import io.rowlock.connector.serde.Encoder;
+import io.rowlock.connector.serde.GenericJson;
+import io.rowlock.connector.serde.UserClasses;
+import io.smallrye.common.annotation.Identifier;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.inject.Inject;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What an application adds to its channels: beans that attributes name by their {@link Identifier}. */
+@Dependent
+public class ApplicationBeans {
+
+    @Inject
+    @Any
+    Instance<RebalanceListener> listeners;
+
+    @Inject
+    @Any
+    Instance<CommitHandler.Factory> commitHandlers;
+
+    @Inject
+    @Any
+    Instance<FailureHandler.Factory> failureHandlers;
+
+    @Inject
+    @Any
+    Instance<CheckpointStore.Factory> stores;
+
+    @Inject
+    @Any
+    Instance<DeserializationFailureHandler<?>> deserializationFailures;
+
+    @Inject
+    @Any
+    Instance<SerializationFailureHandler<?>> serializationFailures;
+
+    @Inject
+    @Any
+    Instance<Map<String, Object>> configurations;
+
+    @Inject
+    BeanManager manager;
+
+    /** @throws IllegalArgumentException if Jackson is missing */
+    public GenericJson json() {
+        try {
+            return new GenericJson(manager);
+        } catch (NoClassDefFoundError e) {
+            throw new IllegalArgumentException(
+                    Encoder.OBJECT_MAPPER + " needs Jackson. Add the dependency io.quarkus:quarkus-jackson", e);
+        }
+    }
+
+    /** The map bean with this {@link Identifier}, or null. The default map may also be {@code @Named}. */
+    @Nullable
+    Map<String, Object> configuration(String name) {
+        return named(configurations, name)
+                .or(() -> name.equals(AttributeSources.DEFAULT_MAP)
+                        ? configurations.select(NamedLiteral.of(name)).stream().findFirst()
+                        : Optional.empty())
+                .orElse(null);
+    }
+
+    public Optional<RebalanceListener> listener(String name) {
+        return named(listeners, name);
+    }
+
+    /** @throws IllegalArgumentException if there is none */
+    public CommitHandler.Factory commitHandlers(String name) {
+        return name.equals("checkpoint")
+                ? this::checkpoints
+                : named(commitHandlers, name)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "commit-strategy is throttled, latest, ignore, checkpoint or the"
+                                        + " @Identifier of a CommitHandler.Factory, not " + name));
+    }
+
+    private CommitHandler checkpoints(String channel, String group, Map<String, String> attributes) {
+        String type = attributes.get("checkpoint.state-type");
+        if (type == null) {
+            throw new IllegalArgumentException("commit-strategy=checkpoint needs checkpoint.state-type");
+        }
+        String name = attributes.getOrDefault("checkpoint.state-store", "file");
+        CheckpointStore.Factory store = name.equals("file")
+                ? FileCheckpointStore::new
+                : named(stores, name)
+                        .orElseThrow(() -> new IllegalArgumentException("checkpoint.state-store is file or the"
+                                + " @Identifier of a CheckpointStore.Factory, not " + name));
+        return new CheckpointCommitHandler<>(store.create(group, attributes), UserClasses.load(type));
+    }
+
+    /** @throws IllegalArgumentException if there is none */
+    public FailureHandler.Factory failureHandlers(String name) {
+        return named(failureHandlers, name)
+                .orElseThrow(() -> new IllegalArgumentException("failure-strategy is fail, ignore, dead-letter-queue,"
+                        + " delayed-retry-topic or the @Identifier of a FailureHandler.Factory, not " + name));
+    }
+
+    /**
+     * Null without a name.
+     *
+     * @throws IllegalArgumentException if there is none of that name
+     */
+    public @Nullable DeserializationFailureHandler<?> deserializationFailures(@Nullable String name) {
+        return name == null ? null : named(deserializationFailures, name).orElseThrow(() -> missing(name));
+    }
+
+    /**
+     * Null without a name.
+     *
+     * @throws IllegalArgumentException if there is none of that name
+     */
+    @SuppressWarnings("unchecked")
+    public @Nullable SerializationFailureHandler<Object> serializationFailures(@Nullable String name) {
+        return name == null
+                ? null
+                : (SerializationFailureHandler<Object>)
+                        named(serializationFailures, name).orElseThrow(() -> missing(name));
+    }
+
+    private static IllegalArgumentException missing(String name) {
+        return new IllegalArgumentException("no failure handler of this kind is @Identifier(\"" + name + "\")");
+    }
+
+    private static <T> Optional<T> named(Instance<T> all, String name) {
+        return all.select(Identifier.Literal.of(name)).stream().findFirst();
+    }
+}

@@ -1,0 +1,96 @@
+package io.rowlock.connector.config;
+
+import io.rowlock.client.Acks;
+import io.rowlock.client.Assignor;
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.FetchConfig;
+import io.rowlock.client.GroupConfig;
+import io.rowlock.client.IsolationLevel;
+import io.rowlock.client.OffsetReset;
+import io.rowlock.client.ProducerConfig;
+import io.rowlock.connector.RowlockCommonConfiguration;
+import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.RowlockOutgoingConfiguration;
+import io.rowlock.connector.commit.CommitStrategy;
+import io.rowlock.protocol.record.CompressionType;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** From attributes to what the client wants to know. */
+public final class ClientConfigMapper {
+
+    private ClientConfigMapper() {}
+
+    public static ClientConfig client(RowlockCommonConfiguration config) {
+        ClientConfig defaults = ClientConfig.of(config.getBootstrapServers());
+        return new ClientConfig(
+                defaults.bootstrapServers(),
+                clientId(config),
+                Duration.ofMillis(config.getRequestTimeoutMs()),
+                defaults.connectTimeout(),
+                Duration.ofMillis(config.getMetadataMaxAgeMs()),
+                defaults.reconnectBackoff(),
+                defaults.reconnectBackoffMax(),
+                defaults.retryBackoff(),
+                defaults.retryBackoffMax(),
+                config.getInProcess());
+    }
+
+    public static String clientId(RowlockCommonConfiguration config) {
+        return config.getClientIdPrefix().orElse("") + config.getClientId().orElseGet(config::getChannel);
+    }
+
+    public static ProducerConfig producer(RowlockOutgoingConfiguration config) {
+        return ProducerConfig.defaults()
+                .withAcks(acks(config.getAcks()))
+                .withCompression(compression(config.getCompressionType()))
+                .withBufferBytes(config.getBufferMemory())
+                .withRecordBytesMax(config.getMaxRequestSize())
+                .withDeliveryTimeout(Duration.ofMillis(config.getDeliveryTimeoutMs()));
+    }
+
+    private static Acks acks(String value) {
+        return switch (value) {
+            case "all", "-1" -> Acks.ALL;
+            case "1" -> Acks.LEADER;
+            default -> throw new IllegalArgumentException("acks is all or 1, not " + value);
+        };
+    }
+
+    private static CompressionType compression(String name) {
+        return Arrays.stream(CompressionType.values())
+                .filter(type -> type.kafkaName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("compression.type is one of "
+                        + Arrays.stream(CompressionType.values())
+                                .map(CompressionType::kafkaName)
+                                .collect(Collectors.joining(", "))
+                        + ", not " + name));
+    }
+
+    public static ConsumerConfig consumer(RowlockIncomingConfiguration config, String group) {
+        ConsumerConfig defaults = ConsumerConfig.defaults();
+        return new ConsumerConfig(
+                OffsetReset.of(config.getAutoOffsetReset()),
+                IsolationLevel.of(config.getIsolationLevel()),
+                new FetchConfig(
+                        config.getFetchMinBytes(),
+                        config.getFetchMaxBytes(),
+                        config.getMaxPartitionFetchBytes(),
+                        Duration.ofMillis(config.getFetchMaxWaitMs()),
+                        defaults.fetch().bufferBytes()),
+                new GroupConfig(
+                        group,
+                        config.getGroupInstanceId().orElse(null),
+                        Arrays.stream(config.getPartitionAssignmentStrategy().split(","))
+                                .map(name -> Assignor.of(name.strip()))
+                                .toList(),
+                        Duration.ofMillis(config.getSessionTimeoutMs()),
+                        Duration.ofMillis(config.getHeartbeatIntervalMs()),
+                        Duration.ofMillis(config.getMaxPollIntervalMs())),
+                CommitStrategy.of(config) != CommitStrategy.IGNORE,
+                defaults.apiTimeout());
+    }
+}

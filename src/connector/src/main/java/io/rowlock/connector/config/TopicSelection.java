@@ -1,0 +1,86 @@
+package io.rowlock.connector.config;
+
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.Subscription;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.RowlockIncomingConfiguration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What a channel reads, from its attributes {@code topic}, {@code topics}, {@code pattern} and {@code assign-seek}. */
+public final class TopicSelection {
+
+    private TopicSelection() {}
+
+    /**
+     * @param except topics that a pattern is not meant to match
+     * @throws IllegalArgumentException if the attributes contradict each other, or cannot be read
+     */
+    public static Subscription of(RowlockIncomingConfiguration config, Set<String> except) {
+        if (config.getTopics().isPresent() && (config.getTopic().isPresent() || config.getPattern())) {
+            throw new IllegalArgumentException("topics excludes topic and pattern");
+        }
+        List<String> topics = names(config);
+        if (config.getAssignSeek().isPresent()) {
+            return Subscription.partitions(partitions(config.getAssignSeek().get(), topics));
+        }
+        return config.getPattern()
+                ? Subscription.matching(Pattern.compile(topics.get(0)), except)
+                : Subscription.topics(topics);
+    }
+
+    /** The topics that are named, or a pattern. */
+    public static List<String> names(RowlockIncomingConfiguration config) {
+        return config.getTopics()
+                .map(TopicSelection::list)
+                .orElseGet(() -> List.of(config.getTopic().orElseGet(() -> baseChannelName(config.getChannel()))));
+    }
+
+    private static List<String> list(String commaSeparated) {
+        return Arrays.stream(commaSeparated.split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /** With {@code concurrency} the runtime has several channels, of the same name but for a number. */
+    public static String baseChannelName(String channel) {
+        int copy = channel.indexOf('$');
+        return copy < 0 ? channel : channel.substring(0, copy);
+    }
+
+    private static Map<TopicPartition, StartOffset> partitions(String assignSeek, List<String> topics) {
+        Map<TopicPartition, StartOffset> partitions = new HashMap<>();
+        for (String each : list(assignSeek)) {
+            String[] parts = each.split(":");
+            // A topic may have a number for a name: with two parts it is one if the first part is none.
+            boolean isTopicGiven = parts.length == 3 || (parts.length == 2 && !isNumber(parts[0]));
+            int partitionAt = isTopicGiven ? 1 : 0;
+            if (parts.length > 3 || !Arrays.stream(parts).skip(partitionAt).allMatch(TopicSelection::isNumber)) {
+                throw new IllegalArgumentException(
+                        "assign-seek is made of topic:partition:offset, and '" + each + "' is not");
+            }
+            if (!isTopicGiven && topics.size() > 1) {
+                throw new IllegalArgumentException("assign-seek has to name the topic of '" + each + "'");
+            }
+            partitions.put(
+                    new TopicPartition(isTopicGiven ? parts[0] : topics.get(0), Integer.parseInt(parts[partitionAt])),
+                    parts.length == partitionAt + 2
+                            ? start(Long.parseLong(parts[partitionAt + 1]))
+                            : StartOffset.committed());
+        }
+        return partitions;
+    }
+
+    private static boolean isNumber(String text) {
+        return text.matches("-?\\d{1,18}");
+    }
+
+    private static StartOffset start(long offset) {
+        return offset == 0 ? StartOffset.earliest() : offset < 0 ? StartOffset.latest() : StartOffset.at(offset);
+    }
+}

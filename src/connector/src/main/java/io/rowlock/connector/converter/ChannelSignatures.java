@@ -1,0 +1,120 @@
+package io.rowlock.connector.converter;
+
+import io.rowlock.connector.Record;
+import io.rowlock.connector.config.TopicSelection;
+import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
+import io.smallrye.reactive.messaging.keyed.Keyed;
+import io.smallrye.reactive.messaging.keyed.KeyedMulti;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the application's methods say of the payloads that they want. The runtime tells converters no more than the class: of a {@code
+ * Record<Integer, Order>} that it is a {@link Record}. Thread-safe.
+ */
+public final class ChannelSignatures {
+
+    private final BeanManager beans;
+    private final Map<String, Type> completed = new ConcurrentHashMap<>();
+
+    public ChannelSignatures(BeanManager beans) {
+        this.beans = beans;
+    }
+
+    /** The type as a method of the channel has it; {@code wanted} itself if that says all, or there is no such method. */
+    Type genericType(String channel, Type wanted) {
+        return wanted instanceof Class<?> type && type.getTypeParameters().length > 0
+                ? completed.computeIfAbsent(channel + " " + type.getName(), any -> {
+                    Parameter parameter = find(channel, type);
+                    return parameter == null ? type : parameter.getParameterizedType();
+                })
+                : wanted;
+    }
+
+    /** Whom the channel's method names by {@link Keyed} to say what keys are; null if it names nobody. */
+    public @Nullable Class<? extends KeyValueExtractor> extractor(String channel) {
+        Parameter parameter = find(channel, KeyedMulti.class);
+        Keyed keyed = parameter == null ? null : parameter.getAnnotation(Keyed.class);
+        return keyed == null ? null : keyed.value();
+    }
+
+    /** The methods that read a channel. */
+    public List<Method> incomingMethods(String channel) {
+        String name = TopicSelection.baseChannelName(channel);
+        return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                .flatMap(bean -> members(bean.getBeanClass()::getDeclaredMethods))
+                .filter(method -> !method.isBridge())
+                .filter(method -> Arrays.stream(method.getAnnotationsByType(Incoming.class))
+                        .anyMatch(incoming -> incoming.value().equals(name)))
+                .distinct()
+                .toList();
+    }
+
+    /** The types through which methods and injection points receive the messages of a channel. */
+    public List<Type> consumedTypes(String channel) {
+        List<Type> types = new ArrayList<>(injectedTypes(TopicSelection.baseChannelName(channel)));
+        for (Method method : incomingMethods(channel)) {
+            types.addAll(List.of(method.getGenericParameterTypes()));
+            // A method without parameters returns a subscriber or a processor.
+            if (method.getParameterCount() == 0
+                    && method.getGenericReturnType() instanceof ParameterizedType returned) {
+                types.add(returned.getActualTypeArguments()[0]);
+            }
+        }
+        return types;
+    }
+
+    /** The types of the fields and constructor parameters into which a channel is injected. */
+    public List<Type> injectedTypes(String channel) {
+        List<Type> types = new ArrayList<>();
+        for (Bean<?> bean : beans.getBeans(Object.class, Any.Literal.INSTANCE)) {
+            Class<?> type = bean.getBeanClass();
+            members(type::getDeclaredFields)
+                    .filter(field -> isChannel(field, channel))
+                    .forEach(field -> types.add(field.getGenericType()));
+            members(type::getDeclaredConstructors)
+                    .flatMap(constructor -> Arrays.stream(constructor.getParameters()))
+                    .filter(parameter -> isChannel(parameter, channel))
+                    .forEach(parameter -> types.add(parameter.getParameterizedType()));
+        }
+        return types;
+    }
+
+    private static boolean isChannel(AnnotatedElement element, String channel) {
+        Channel annotation = element.getAnnotation(Channel.class);
+        return annotation != null && annotation.value().equals(channel);
+    }
+
+    private @Nullable Parameter find(String channel, Class<?> wanted) {
+        return incomingMethods(channel).stream()
+                .flatMap(method -> Arrays.stream(method.getParameters()))
+                .filter(parameter ->
+                        parameter.getType() == wanted && parameter.getParameterizedType() instanceof ParameterizedType)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static <T> Stream<T> members(Supplier<T[]> declared) {
+        try {
+            return Arrays.stream(declared.get());
+        } catch (LinkageError somethingOptionalIsNotThere) {
+            return Stream.empty();
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.rowlock.connector.converter;
+
+import io.rowlock.connector.ConsumerRecord;
+import io.rowlock.connector.ConsumerRecords;
+import io.rowlock.connector.IncomingKafkaRecordBatchMetadata;
+import io.rowlock.connector.IncomingKafkaRecordMetadata;
+import io.rowlock.connector.Record;
+import io.rowlock.connector.compat.ForeignTypes;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.MessageConverter;
+import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
+import io.smallrye.reactive.messaging.keyed.KeyedMulti;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.inject.Inject;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives methods what they want of a record: its payload as their parameter has it, a {@link Record} with the key, too, or a {@link
+ * ConsumerRecord} with all there is; and on channels with {@code batch} lists of these, or {@link ConsumerRecords}.
+ */
+@ApplicationScoped
+public class PayloadConverter implements MessageConverter {
+
+    private @Nullable RecordConverter reader;
+    private @Nullable ChannelSignatures signatures;
+    private @Nullable KeyedMultiConverter keyed;
+
+    @Inject
+    void initialize(BeanManager beans, Instance<KeyValueExtractor> extractors) {
+        reader = new RecordConverter(beans);
+        signatures = new ChannelSignatures(beans);
+        keyed = new KeyedMultiConverter(reader, signatures, extractors);
+    }
+
+    @Override
+    public boolean canConvert(Message<?> in, Type target) {
+        return sources(in).stream()
+                .findFirst()
+                .filter(first -> needsConversion(in, first, target))
+                .isPresent();
+    }
+
+    private static boolean needsConversion(Message<?> in, IncomingKafkaRecordMetadata<?, ?> source, Type target) {
+        if (isKeyed(in, target)) {
+            return true;
+        }
+        if (isBatch(in) && (RecordConverter.rawClass(target) == ConsumerRecords.class || isKafkaRecords(target))) {
+            return true;
+        }
+        Class<?> type = RecordConverter.rawClass(isBatch(in) ? RecordConverter.typeArgument(target, 0) : target);
+        return RecordConverter.isRecord(type) || (source.decoder().defersPayloads() && (type != null || isBatch(in)));
+    }
+
+    /** A record that has nothing for the streams of a {@link KeyedMulti} is done, and the runtime goes on with the next. */
+    @Override
+    public Uni<Message<?>> convertUni(Message<?> in, Type target) {
+        Uni<Message<?>> converted = MessageConverter.super.convertUni(in, target);
+        return isKeyed(in, target)
+                ? converted
+                        .onItem()
+                        .ifNull()
+                        .switchTo(
+                                () -> Uni.createFrom().completionStage(in::ack).replaceWith((Message<?>) null))
+                : converted;
+    }
+
+    /** Null for a record that has nothing for the streams of a {@link KeyedMulti}. */
+    @Override
+    public @Nullable Message<?> convert(Message<?> in, Type target) {
+        RecordConverter records = Objects.requireNonNull(reader);
+        Type wanted = Objects.requireNonNull(signatures)
+                .genericType(sources(in).get(0).getChannel(), target);
+        if (isKeyed(in, target)) {
+            return Objects.requireNonNull(keyed).convert(in, sources(in).get(0), wanted);
+        }
+        if (!isBatch(in)) {
+            return in.withPayload(records.read(sources(in).get(0), wanted));
+        }
+        if (ForeignTypes.HAS_KAFKA && isKafkaRecords(wanted)) {
+            return in.withPayload(records.kafkaRecords(sources(in), wanted));
+        }
+        if (RecordConverter.rawClass(wanted) == ConsumerRecords.class) {
+            return in.withPayload(new ConsumerRecords<>(sources(in).stream()
+                    .<ConsumerRecord<Object, Object>>map(source -> records.consumerRecord(
+                            source, RecordConverter.typeArgument(wanted, 0), RecordConverter.typeArgument(wanted, 1)))
+                    .toList()));
+        }
+        List<@Nullable Object> payloads = new ArrayList<>();
+        sources(in).forEach(source -> payloads.add(records.read(source, RecordConverter.typeArgument(wanted, 0))));
+        return in.withPayload(payloads);
+    }
+
+    private static boolean isKafkaRecords(Type type) {
+        return ForeignTypes.is(RecordConverter.rawClass(type), ForeignTypes.CONSUMER_RECORDS);
+    }
+
+    private static boolean isKeyed(Message<?> in, Type target) {
+        return RecordConverter.rawClass(target) == KeyedMulti.class && !isBatch(in);
+    }
+
+    private static boolean isBatch(Message<?> in) {
+        return in.getMetadata(IncomingKafkaRecordBatchMetadata.class).isPresent();
+    }
+
+    private static List<IncomingKafkaRecordMetadata<?, ?>> sources(Message<?> in) {
+        List<IncomingKafkaRecordMetadata<?, ?>> sources = new ArrayList<>();
+        in.getMetadata(IncomingKafkaRecordMetadata.class).ifPresent(sources::add);
+        IncomingKafkaRecordBatchMetadata<?, ?> batch =
+                in.getMetadata(IncomingKafkaRecordBatchMetadata.class).orElse(null);
+        if (batch != null) {
+            sources.addAll(batch.getRecords());
+        }
+        return sources;
+    }
+}

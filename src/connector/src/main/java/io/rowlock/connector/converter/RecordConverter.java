@@ -1,0 +1,119 @@
+package io.rowlock.connector.converter;
+
+import io.rowlock.connector.ConsumerRecord;
+import io.rowlock.connector.IncomingKafkaRecordMetadata;
+import io.rowlock.connector.Record;
+import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.compat.KafkaTypes;
+import io.rowlock.connector.compat.SmallRyeRecords;
+import io.rowlock.connector.serde.TypedReader;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes of a record what a method wants: its payload, a {@link Record}, or a {@link ConsumerRecord}, each with the types that the method
+ * says. What a channel's deserializers have read already stays as it is. Thread-safe.
+ */
+public final class RecordConverter {
+
+    private final TypedReader reader;
+
+    public RecordConverter(BeanManager beans) {
+        reader = new TypedReader(beans);
+    }
+
+    /** Whether methods may want this of any record, however its payload is read. */
+    static boolean isRecord(@Nullable Class<?> type) {
+        return type == Record.class || type == ConsumerRecord.class || isForeignRecord(type);
+    }
+
+    /** Whether this is SmallRye's {@code Record} or Kafka's {@code ConsumerRecord}. */
+    static boolean isForeignRecord(@Nullable Class<?> type) {
+        return ForeignTypes.is(type, ForeignTypes.SMALLRYE_RECORD)
+                || ForeignTypes.is(type, ForeignTypes.CONSUMER_RECORD);
+    }
+
+    /** @throws SerializationException if the bytes are something else */
+    @Nullable
+    Object read(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
+        Class<?> kind = rawClass(type);
+        if (!isRecord(kind)) {
+            return value(source, type);
+        }
+        Type keyType = typeArgument(type, 0);
+        Type valueType = typeArgument(type, 1);
+        if (ForeignTypes.HAS_SMALLRYE_KAFKA && ForeignTypes.is(kind, ForeignTypes.SMALLRYE_RECORD)) {
+            return SmallRyeRecords.record(key(source, keyType), value(source, valueType));
+        }
+        if (ForeignTypes.HAS_KAFKA && ForeignTypes.is(kind, ForeignTypes.CONSUMER_RECORD)) {
+            return KafkaTypes.consumerRecord(source.source(), key(source, keyType), value(source, valueType));
+        }
+        return kind == ConsumerRecord.class
+                ? consumerRecord(source, keyType, valueType)
+                : Record.of(key(source, keyType), value(source, valueType));
+    }
+
+    /**
+     * Kafka's {@code ConsumerRecords}, with the types that {@code type} has as arguments.
+     *
+     * @throws SerializationException if the bytes are something else
+     */
+    Object kafkaRecords(List<IncomingKafkaRecordMetadata<?, ?>> sources, Type type) {
+        List<Object> records = new ArrayList<>();
+        for (IncomingKafkaRecordMetadata<?, ?> source : sources) {
+            records.add(KafkaTypes.consumerRecord(
+                    source.source(), key(source, typeArgument(type, 0)), value(source, typeArgument(type, 1))));
+        }
+        return KafkaTypes.consumerRecords(records);
+    }
+
+    /**
+     * The record with all there is.
+     *
+     * @throws SerializationException if the bytes are something else
+     */
+    ConsumerRecord<Object, Object> consumerRecord(
+            IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type keyType, @Nullable Type valueType) {
+        return new ConsumerRecord<>(
+                source.getTopic(),
+                source.getPartition(),
+                source.getOffset(),
+                source.getTimestamp().toEpochMilli(),
+                key(source, keyType),
+                value(source, valueType),
+                source.getHeaders());
+    }
+
+    /** @throws SerializationException if the bytes are something else */
+    public @Nullable Object key(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
+        Class<?> wanted = rawClass(type);
+        return wanted == null || !source.decoder().defersKeys()
+                ? source.getKey()
+                : source.decoder().keyAs(source.source(), wanted);
+    }
+
+    /** @throws SerializationException if the bytes are something else */
+    @Nullable
+    Object value(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
+        return type == null || rawClass(type) == null || !source.decoder().defersPayloads()
+                ? source.getRecord().value()
+                : source.decoder().valueAs(source.source(), bytes -> reader.read(bytes, type));
+    }
+
+    static @Nullable Type typeArgument(@Nullable Type type, int index) {
+        return type instanceof ParameterizedType parameterized ? parameterized.getActualTypeArguments()[index] : null;
+    }
+
+    /** Null for a type that says too little to go by. */
+    public static @Nullable Class<?> rawClass(@Nullable Type type) {
+        if (type instanceof ParameterizedType parameterized) {
+            return rawClass(parameterized.getRawType());
+        }
+        return type instanceof Class<?> known && known != Object.class ? known : null;
+    }
+}

@@ -1,0 +1,95 @@
+package io.rowlock.connector.fault;
+
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RowlockClient;
+import io.rowlock.connector.FailureHandler;
+import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.ports.SystemClock;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.eclipse.microprofile.reactive.messaging.Metadata;
+
+/** What becomes of a record that the application could not process: what comes with the connector. */
+@FunctionalInterface
+public interface FailureStrategy extends FailureHandler {
+
+    /** Topics that the channel is to read, too, each record after the time that {@link DelayedRetryStrategy#delay} says. */
+    default List<String> retryTopics() {
+        return List.of();
+    }
+
+    /** Topics that it writes to by itself: a channel that read them would never be done with a record that fails. */
+    default Set<String> outputTopics() {
+        return Set.of();
+    }
+
+    /** @throws IllegalArgumentException for a strategy that does not exist */
+    static FailureStrategy of(
+            RowlockIncomingConfiguration config,
+            Map<String, String> attributes,
+            RowlockClient client,
+            ApplicationBeans beans) {
+        return switch (config.getFailureStrategy()) {
+            case "fail" -> (record, reason, metadata) -> Uni.createFrom().failure(reason);
+            case "ignore" -> ignoring(config.getChannel());
+            case "dead-letter-queue" -> deadLetters(config, new FailedRecordWriter(client));
+            case "delayed-retry-topic" -> {
+                FailedRecordWriter records = new FailedRecordWriter(client);
+                yield new DelayedRetryStrategy(config, records, deadLetters(config, records), new SystemClock());
+            }
+            default ->
+                custom(beans.failureHandlers(config.getFailureStrategy()).create(config.getChannel(), attributes));
+        };
+    }
+
+    private static FailureStrategy custom(FailureHandler handler) {
+        return new FailureStrategy() {
+            @Override
+            public Uni<Void> handle(IncomingRecord record, Throwable reason, Metadata metadata) {
+                return handler.handle(record, reason, metadata);
+            }
+
+            @Override
+            public Uni<Void> close() {
+                return handler.close();
+            }
+        };
+    }
+
+    private static FailureStrategy ignoring(String channel) {
+        System.Logger log = System.getLogger(FailureStrategy.class.getName());
+        return (record, reason, metadata) -> {
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "Channel " + channel + " ignores that " + record + " was not processed",
+                    reason);
+            return Uni.createFrom().voidItem();
+        };
+    }
+
+    private static FailureStrategy deadLetters(RowlockIncomingConfiguration config, FailedRecordWriter records) {
+        String topic = config.getDeadLetterQueueTopic()
+                .orElse("dead-letter-topic-" + TopicSelection.baseChannelName(config.getChannel()));
+        return new FailureStrategy() {
+            @Override
+            public Uni<Void> handle(IncomingRecord record, Throwable reason, Metadata metadata) {
+                return records.write(
+                        record, topic, FailedRecordWriter.failureHeaders(record, "dead-letter-", reason), metadata);
+            }
+
+            @Override
+            public Set<String> outputTopics() {
+                return Set.of(topic);
+            }
+
+            @Override
+            public Uni<Void> close() {
+                return records.close();
+            }
+        };
+    }
+}

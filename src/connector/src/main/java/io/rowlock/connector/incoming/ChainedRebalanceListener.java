@@ -1,0 +1,26 @@
+package io.rowlock.connector.incoming;
+
+import io.rowlock.client.Consumer;
+import io.rowlock.client.RebalanceListener;
+import io.rowlock.client.TopicPartition;
+import io.smallrye.mutiny.Uni;
+import java.util.Set;
+
+/** The channel's own, and then the application's: what is revoked is committed when the second one hears of it. */
+record ChainedRebalanceListener(RebalanceListener first, RebalanceListener second) implements RebalanceListener {
+
+    @Override
+    public Uni<Void> assigned(Consumer consumer, Set<TopicPartition> partitions) {
+        return first.assigned(consumer, partitions).chain(() -> second.assigned(consumer, partitions));
+    }
+
+    @Override
+    public Uni<Void> revoked(Consumer consumer, Set<TopicPartition> partitions) {
+        return first.revoked(consumer, partitions).chain(() -> second.revoked(consumer, partitions));
+    }
+
+    @Override
+    public Uni<Void> lost(Consumer consumer, Set<TopicPartition> partitions) {
+        return first.lost(consumer, partitions).chain(() -> second.lost(consumer, partitions));
+    }
+}

@@ -1,0 +1,271 @@
+package io.rowlock.connector.incoming;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.OffsetReset;
+import io.rowlock.client.RebalanceListener;
+import io.rowlock.client.RowlockClient;
+import io.rowlock.client.Subscription;
+import io.rowlock.connector.CommitHandler;
+import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.commit.ChannelCommitter;
+import io.rowlock.connector.commit.CommitStrategy;
+import io.rowlock.connector.commit.DeliveredRecord;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.fault.DelayedRetryStrategy;
+import io.rowlock.connector.fault.FailureStrategy;
+import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.observability.ChannelTracing;
+import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.support.AuxiliaryTopics;
+import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.connector.support.Timers;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+
+/** An incoming channel: its consumers, and what happens to it as a whole. */
+public final class IncomingChannel {
+
+    private static final System.Logger LOG = System.getLogger(IncomingChannel.class.getName());
+
+    /** What closing takes beyond waiting for messages in process: the last commit, and leaving the group. */
+    private static final Duration CLOSE_MARGIN = Duration.ofSeconds(10);
+
+    /** How long closing waits for a deserializer before it interrupts it. The records are not delivered any more. */
+    private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
+
+    private final RowlockIncomingConfiguration config;
+    private final Map<String, String> attributes;
+    private final ApplicationBeans beans;
+    private final String name;
+    private final Duration revokeTimeout;
+    private final Duration unackedWarningAge;
+    private final SerdeWorker worker;
+    private final RowlockClient client;
+    private final FailureStrategy failures;
+    private final ChannelSource.Shared shared;
+    private final ChannelSource main;
+    /** By the topics where failed records wait. */
+    private final Map<String, ChannelSource> retries = new LinkedHashMap<>();
+
+    private final ChannelHealth health;
+    private final ChannelMetrics metrics;
+    private final ScheduledFuture<?> periodicTask;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
+    /** The last one that was warned of; confined to the client's event loop. */
+    private @Nullable DeliveredRecord lastWarned;
+
+    public IncomingChannel(
+            Vertx vertx,
+            RowlockIncomingConfiguration config,
+            Map<String, String> attributes,
+            OpenTelemetry telemetry,
+            ApplicationBeans beans,
+            boolean addsSmallRyeMetadata) {
+        this.config = config;
+        this.attributes = attributes;
+        this.beans = beans;
+        name = config.getChannel();
+        revokeTimeout = Duration.ofMillis(config.getRevokeTimeout());
+        unackedWarningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
+        worker = new SerdeWorker(name);
+        RecordDecoder decoder = new RecordDecoder(config, attributes, beans, worker);
+        client = RowlockClient.create(vertx, ClientConfigMapper.client(config));
+        client.connect();
+        health = new ChannelHealth(config, client);
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        failures = FailureStrategy.of(config, attributes, client, beans);
+        String group = configuredGroup(config).orElseGet(this::randomGroup);
+        shared = new ChannelSource.Shared(
+                name,
+                group,
+                decoder,
+                addsSmallRyeMetadata,
+                new ChannelTracing(
+                        config.getTracingEnabled() ? telemetry : OpenTelemetry.noop(),
+                        ClientConfigMapper.clientId(config)),
+                new ChannelContext(vertx),
+                failures,
+                Ordering.of(config, attributes),
+                metrics,
+                this::fail);
+        Subscription topics = TopicSelection.of(config, failures.outputTopics());
+        main = newSource(group, OffsetReset.of(config.getAutoOffsetReset()), topics, listener(group));
+        for (String topic : failures.retryTopics()) {
+            retries.put(
+                    topic,
+                    newSource(
+                            group + "-" + topic,
+                            OffsetReset.EARLIEST,
+                            Subscription.topics(List.of(topic)),
+                            RebalanceListener.NONE));
+        }
+        // Kafka accepts 0, a scheduler does not.
+        int interval = config.getAutoCommitIntervalMs() == 0 ? 1 : config.getAutoCommitIntervalMs();
+        periodicTask = Timers.SCHEDULER.scheduleWithFixedDelay(
+                () -> client.eventLoop().execute(this::commitAndCheckUnacked),
+                interval,
+                interval,
+                TimeUnit.MILLISECONDS);
+    }
+
+    private ChannelSource newSource(
+            String group, OffsetReset reset, Subscription subscription, RebalanceListener applications) {
+        CommitStrategy strategy = CommitStrategy.of(config);
+        CommitHandler handler = strategy == CommitStrategy.CUSTOM
+                ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, group, attributes)
+                : null;
+        // An application that hears of partitions may begin to read them elsewhere.
+        boolean resumes = config.getAssignSeek().isEmpty() && applications == RebalanceListener.NONE;
+        ChannelCommitter commits =
+                new ChannelCommitter(strategy, handler, resumes, client.eventLoop(), new SystemClock(), revokeTimeout);
+        RebalanceListener listener = new ChainedRebalanceListener(
+                commits, handler == null ? applications : new ChainedRebalanceListener(handler, applications));
+        ConsumerConfig settings = ClientConfigMapper.consumer(config, group).withAutoOffsetReset(reset);
+        return new ChannelSource(shared, commits, client.consumer(settings, subscription, listener));
+    }
+
+    public static Optional<String> configuredGroup(RowlockIncomingConfiguration config) {
+        return config.getGroupId()
+                .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class));
+    }
+
+    private String randomGroup() {
+        if (!failures.retryTopics().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "failure-strategy=delayed-retry-topic needs a group.id: a group that is new"
+                            + " at each start gets all again that ever had to wait");
+        }
+        return new SystemRandom().uuid().toString();
+    }
+
+    private RebalanceListener listener(String group) {
+        return config.getConsumerRebalanceListenerName()
+                .map(wanted -> beans.listener(wanted)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "no RebalanceListener is @Identifier(\"" + wanted + "\")")))
+                .or(() -> beans.listener(group))
+                .orElse(RebalanceListener.NONE);
+    }
+
+    /** Begins to read when subscribed to, once. Never completes. */
+    public Multi<? extends Message<?>> messages() {
+        int recordsMax = config.getMaxPollRecords();
+        Multi<ChannelSource.LazyMessage> first =
+                config.getBatch() ? main.batchMessages(recordsMax) : main.messages(recordsMax);
+        return (retries.isEmpty() ? first : withRetries(first))
+                .onItem()
+                .<Message<?>>transformToUniAndConcatenate(ChannelSource.LazyMessage::get)
+                .onCompletion()
+                .switchTo(Multi.createFrom().nothing());
+    }
+
+    private Multi<ChannelSource.LazyMessage> withRetries(Multi<ChannelSource.LazyMessage> first) {
+        AuxiliaryTopics topics = new AuxiliaryTopics(client.admin());
+        String model = TopicSelection.names(config).get(0);
+        List<Multi<ChannelSource.LazyMessage>> all = new ArrayList<>();
+        all.add(first);
+        retries.forEach((topic, intake) -> all.add(topics.ensureExists(topic, model)
+                .onItem()
+                .transformToMulti(
+                        partitions -> intake.delayedMessages(DelayedRetryStrategy.delay(topic), config.getBatch()))));
+        return Multi.createBy()
+                .merging()
+                .withConcurrency(all.size())
+                .withRequests(1)
+                .streams(all);
+    }
+
+    /** Gives the partitions to others, if there are any. */
+    private void fail(Throwable why) {
+        if (hasFailed.compareAndSet(false, true)) {
+            LOG.log(System.Logger.Level.ERROR, "Channel " + name + " has ended", why);
+            health.markFailed(why);
+            closeSources().subscribe().with(done -> {}, this::logFailure);
+        }
+    }
+
+    private void logFailure(Throwable failure) {
+        LOG.log(System.Logger.Level.WARNING, "Channel " + name + " did not close as it should", failure);
+    }
+
+    private List<ChannelSource> sources() {
+        List<ChannelSource> all = new ArrayList<>(retries.values());
+        all.add(main);
+        return all;
+    }
+
+    /** Now and then, on the client's event loop. */
+    private void commitAndCheckUnacked() {
+        DeliveredRecord oldest = null;
+        DeliveredRecord slowest = null;
+        for (ChannelSource intake : sources()) {
+            intake.commits().commitDue();
+            DeliveredRecord oldestHere = intake.commits().oldestInProcess(Duration.ZERO);
+            oldest = oldestHere == null || (oldest != null && oldest.startNanos() - oldestHere.startNanos() < 0)
+                    ? oldest
+                    : oldestHere;
+            DeliveredRecord slowHere =
+                    unackedWarningAge.isZero() ? null : intake.commits().oldestInProcess(unackedWarningAge);
+            slowest = slowHere == null ? slowest : slowHere;
+        }
+        metrics.oldest(oldest);
+        if (slowest == null) {
+            health.warning(null);
+        } else if (slowest != lastWarned) {
+            String text = slowest + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
+            LOG.log(System.Logger.Level.WARNING, "Channel {0}: {1}; others go on", name, text);
+            health.warning(text);
+        }
+        lastWarned = slowest;
+    }
+
+    /** Completes when what is in process is done and committed, or its time is over. */
+    public Uni<Void> close() {
+        periodicTask.cancel(false);
+        if (!config.getGracefulShutdown()) {
+            sources().forEach(intake -> intake.commits().disableRevokeWait());
+        }
+        return closeSources()
+                .onFailure()
+                .invoke(this::logFailure)
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> failures.close())
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> worker.close(SERDE_CLOSE_LIMIT))
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> client.close());
+    }
+
+    private Uni<Void> closeSources() {
+        return Uni.join()
+                .all(sources().stream()
+                        .map(intake -> intake.close(revokeTimeout.plus(CLOSE_MARGIN)))
+                        .toList())
+                .andCollectFailures()
+                .replaceWithVoid();
+    }
+
+    public ChannelHealth health() {
+        return health;
+    }
+}

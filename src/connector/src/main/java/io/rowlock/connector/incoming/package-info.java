@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.connector.incoming;
+
+import org.jspecify.annotations.NullMarked;

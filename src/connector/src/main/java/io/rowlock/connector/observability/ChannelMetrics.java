@@ -1,0 +1,96 @@
+package io.rowlock.connector.observability;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.common.AttributesBuilder;
+import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.LongUpDownCounter;
+import io.opentelemetry.api.metrics.Meter;
+import io.rowlock.connector.commit.DeliveredRecord;
+import io.rowlock.ports.Clock;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Figures of one channel, for applications that have OpenTelemetry: with its names where it has any ({@code messaging.*}), and otherwise with
+ * names that begin with {@code rowlock.}. Thread-safe.
+ */
+public final class ChannelMetrics {
+
+    private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    private final String channel;
+    private final Clock clock;
+    private final DoubleHistogram sending;
+    private final DoubleHistogram processing;
+    private final LongUpDownCounter inProcess;
+    private final Attributes channelAttributes;
+    private volatile @Nullable DeliveredRecord oldest;
+
+    public ChannelMetrics(OpenTelemetry telemetry, String channel, Clock clock) {
+        this.channel = channel;
+        this.clock = clock;
+        this.channelAttributes = Attributes.builder().put("channel", channel).build();
+        Meter meter = telemetry.getMeter("io.rowlock.connector");
+        sending = meter.histogramBuilder("messaging.client.operation.duration")
+                .setUnit("s")
+                .setDescription("From a message to the broker's answer that its record is kept, or not")
+                .build();
+        processing = meter.histogramBuilder("messaging.process.duration")
+                .setUnit("s")
+                .setDescription("From a record's delivery to its acknowledgment, or failure")
+                .build();
+        inProcess = meter.upDownCounterBuilder("rowlock.channel.in_process")
+                .setUnit("{message}")
+                .setDescription("Messages that the application has and has not acknowledged")
+                .build();
+        meter.gaugeBuilder("rowlock.channel.oldest")
+                .setUnit("s")
+                .setDescription("For how long the oldest of them has been in process")
+                .buildWithCallback(gauge -> {
+                    DeliveredRecord slowest = oldest;
+                    gauge.record(slowest == null ? 0 : seconds(slowest.startNanos()), channelAttributes);
+                });
+    }
+
+    public long now() {
+        return clock.monotonicNanos();
+    }
+
+    private double seconds(long sinceNanos) {
+        return (now() - sinceNanos) / NANOS_PER_SECOND;
+    }
+
+    private Attributes attributes(String operation, String topic, @Nullable Throwable failure) {
+        AttributesBuilder attributes = Attributes.builder()
+                .put("channel", channel)
+                .put("messaging.system", "kafka")
+                .put("messaging.operation.name", operation)
+                .put("messaging.destination.name", topic);
+        if (failure != null) {
+            attributes.put("error.type", failure.getClass().getName());
+        }
+        return attributes.build();
+    }
+
+    /** @param failure null for a record that is kept */
+    public void recordSend(String topic, long sinceNanos, @Nullable Throwable failure) {
+        sending.record(seconds(sinceNanos), attributes("send", topic, failure));
+    }
+
+    /** The application gets a record. */
+    public void processingStarted() {
+        inProcess.add(1, channelAttributes);
+    }
+
+    /** @param failure null for a record that was acknowledged */
+    public void processingEnded(String topic, long sinceNanos, @Nullable Throwable failure) {
+        inProcess.add(-1, channelAttributes);
+        processing.record(seconds(sinceNanos), attributes("process", topic, failure));
+    }
+
+    /** @param delivery the oldest one that is in process; null for none */
+    public void oldest(@Nullable DeliveredRecord delivery) {
+        oldest = delivery;
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.connector.observability;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,147 @@
+package io.rowlock.connector.outgoing;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.context.Context;
+import io.rowlock.client.OutgoingRecord;
+import io.rowlock.client.Producer;
+import io.rowlock.client.RowlockClient;
+import io.rowlock.client.SentRecord;
+import io.rowlock.connector.RowlockOutgoingConfiguration;
+import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.observability.ChannelTracing;
+import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.ports.SystemClock;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.OutgoingMessageMetadata;
+import io.smallrye.reactive.messaging.providers.helpers.MultiUtils;
+import io.smallrye.reactive.messaging.providers.helpers.SenderProcessor;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the messages of one channel. Each is acknowledged once its record is kept, or nacked as soon as it is clear that it will not be:
+ * what can be tried again the client has tried.
+ */
+public final class OutgoingChannel {
+
+    private static final System.Logger LOG = System.getLogger(OutgoingChannel.class.getName());
+
+    /** Where an application asks for no bound. */
+    private static final long IN_FLIGHT_MAX = 100_000;
+
+    private final String name;
+    private final RowlockClient client;
+    private final Producer producer;
+    private final SerdeWorker worker;
+    private final RecordEncoder encoder;
+    private final ChannelTracing tracing;
+    private final ChannelMetrics metrics;
+    private final ChannelContext context;
+    private final Duration closeTimeout;
+    private final SenderProcessor sender;
+    private final ChannelHealth health;
+
+    public OutgoingChannel(
+            Vertx vertx,
+            RowlockOutgoingConfiguration config,
+            Map<String, String> attributes,
+            OpenTelemetry telemetry,
+            ApplicationBeans beans) {
+        name = config.getChannel();
+        tracing = new ChannelTracing(
+                config.getTracingEnabled() ? telemetry : OpenTelemetry.noop(), ClientConfigMapper.clientId(config));
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        worker = new SerdeWorker(name);
+        encoder = new RecordEncoder(config, attributes, beans, worker);
+        closeTimeout = Duration.ofMillis(config.getCloseTimeout());
+        client = RowlockClient.create(vertx, ClientConfigMapper.client(config));
+        client.connect();
+        producer = client.producer(ClientConfigMapper.producer(config));
+        context = new ChannelContext(vertx);
+        health = new ChannelHealth(config, client);
+        long limit = config.getMaxInflightMessages();
+        sender = new SenderProcessor(limit <= 0 ? IN_FLIGHT_MAX : limit, true, this::send);
+    }
+
+    public Flow.Subscriber<? extends Message<?>> subscriber() {
+        return MultiUtils.via(sender, messages -> messages.onFailure().invoke(health::markFailed));
+    }
+
+    /** Never fails: what comes of a message is told to the message. */
+    private Uni<Void> send(Message<?> message) {
+        Context caller = Context.current();
+        // The worker also hands each record to the producer, which keeps their order. max-inflight-messages bounds its
+        // queue.
+        return worker.run(() -> write(message, caller));
+    }
+
+    private Uni<Void> write(Message<?> message, Context caller) {
+        OutgoingRecord record;
+        try {
+            record = encoder.encode(message);
+        } catch (RuntimeException | LinkageError e) {
+            return nack(message, e);
+        }
+        Context trace = tracing.startSend(message, record, caller);
+        long begin = metrics.now();
+        Uni<SentRecord> sending = producer.send(tracing.withTraceHeaders(record, trace))
+                .onTermination()
+                .invoke((sent, failure, isCancelled) -> {
+                    ChannelTracing.endSend(trace, failure);
+                    metrics.recordSend(record.topic(), begin, failure);
+                });
+        return sending.onItemOrFailure().transformToUni((sent, failure) -> {
+            if (failure != null) {
+                return nack(message, failure);
+            }
+            OutgoingMessageMetadata.setResultOnMessage(message, sent);
+            return ack(message);
+        });
+    }
+
+    private Uni<Void> ack(Message<?> message) {
+        return signalOutcome(message, message::ack);
+    }
+
+    private Uni<Void> nack(Message<?> message, Throwable why) {
+        logFailure("a message was not written", why);
+        // Where this record was to go is not where the one belongs that the message comes from.
+        return signalOutcome(message, () -> message.nack(why, ForeignTypes.withoutOutgoing(message.getMetadata())));
+    }
+
+    private Uni<Void> signalOutcome(Message<?> message, Supplier<CompletionStage<Void>> outcome) {
+        return context.call(message, outcome)
+                .onFailure()
+                .invoke(failure -> logFailure("the sender of a message failed to hear what came of it", failure))
+                .onFailure()
+                .recoverWithNull();
+    }
+
+    private void logFailure(String what, @Nullable Throwable why) {
+        LOG.log(System.Logger.Level.WARNING, "Channel " + name + ": " + what, why);
+    }
+
+    /** Takes no more messages; completes when those under way are written or their time is over. */
+    public Uni<Void> close() {
+        sender.cancel();
+        return worker.close(closeTimeout)
+                .chain(() -> producer.close(closeTimeout))
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> client.close());
+    }
+
+    public ChannelHealth health() {
+        return health;
+    }
+}

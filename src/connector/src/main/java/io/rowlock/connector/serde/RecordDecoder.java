@@ -1,0 +1,165 @@
+package io.rowlock.connector.serde;
+
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RecordHeader;
+import io.rowlock.connector.DeserializationFailureHandler;
+import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.cloudevents.BinaryCloudEvents;
+import io.rowlock.connector.cloudevents.StructuredCloudEvents;
+import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.compat.SmallRyeRecords;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads keys and payloads of one channel. Where no deserializer is named, keys are text and payloads stay bytes until it is known what a
+ * method wants.
+ */
+public final class RecordDecoder {
+
+    /** A record, with a structured Cloud Event unwrapped and the headers as its deserializers left them, and its key and payload. */
+    public record Decoded(
+            IncomingRecord record,
+            @Nullable Object key,
+            @Nullable Object value) {}
+
+    private final SerdeWorker worker;
+    private final @Nullable Decoder keys;
+    private final @Nullable Decoder values;
+    private final @Nullable DeserializationFailureHandler<?> keyFailures;
+    private final @Nullable DeserializationFailureHandler<?> valueFailures;
+    private final boolean failsOnUnreadable;
+    private final boolean readsEvents;
+
+    public RecordDecoder(
+            RowlockIncomingConfiguration config,
+            Map<String, String> attributes,
+            ApplicationBeans beans,
+            SerdeWorker worker) {
+        this.worker = worker;
+        keys = config.getKeyDeserializer()
+                .map(name -> Decoder.of(name, true, attributes, worker))
+                .orElse(null);
+        values = config.getValueDeserializer()
+                .map(name -> Decoder.of(name, false, attributes, worker))
+                .orElse(null);
+        keyFailures = beans.deserializationFailures(attributes.get("key-deserialization-failure-handler"));
+        valueFailures = beans.deserializationFailures(attributes.get("value-deserialization-failure-handler"));
+        // Where there is a place for them they go there, as with SmallRye's connector.
+        failsOnUnreadable = config.getFailOnDeserializationFailure()
+                || config.getFailureStrategy().equals("dead-letter-queue");
+        readsEvents = config.getCloudEvents();
+    }
+
+    /** Whether the channel has deserializers of the application, which need {@link #decodeOnWorker}. */
+    public boolean mayBlock() {
+        return worker.isNeeded();
+    }
+
+    /**
+     * Decodes records on the channel's worker thread, and completes there. Never fails: the returned function has the result of {@link
+     * #decode} for each record, or throws its exception. Never completes if the channel closes meanwhile.
+     */
+    public Uni<Function<IncomingRecord, Decoded>> decodeOnWorker(List<IncomingRecord> records) {
+        return worker.run(() -> {
+            IdentityHashMap<IncomingRecord, Supplier<Decoded>> results = new IdentityHashMap<>();
+            for (IncomingRecord record : records) {
+                if (worker.isClosed()) {
+                    return Uni.createFrom().nothing();
+                }
+                results.put(record, tryDecode(record));
+            }
+            Function<IncomingRecord, Decoded> lookup =
+                    record -> Objects.requireNonNull(results.get(record)).get();
+            return Uni.createFrom().item(lookup);
+        });
+    }
+
+    private Supplier<Decoded> tryDecode(IncomingRecord record) {
+        try {
+            Decoded decoded = decode(record);
+            return () -> decoded;
+        } catch (RuntimeException | LinkageError e) {
+            return () -> {
+                throw failure(e);
+            };
+        }
+    }
+
+    private static SerializationException failure(Throwable cause) {
+        return cause instanceof SerializationException known
+                ? known
+                : new SerializationException(cause.toString(), cause);
+    }
+
+    /** @throws SerializationException if key or payload cannot be read, and that is a failure */
+    public Decoded decode(IncomingRecord record) {
+        IncomingRecord open = readsEvents && !record.headers().isEmpty() ? StructuredCloudEvents.read(record) : record;
+        List<RecordHeader> headers = mayBlock() ? new ArrayList<>(open.headers()) : open.headers();
+        Object key = keys == null ? keyAs(open, String.class) : read(keys, open, headers, true);
+        Object value = values == null ? open.value() : read(values, open, headers, false);
+        return new Decoded(mayBlock() ? open.with(open.value(), headers) : open, key, value);
+    }
+
+    /** What a record says of itself as a Cloud Event; null if it is none, or nobody wants to know. */
+    public @Nullable IncomingCloudEventMetadata<Object> event(
+            IncomingRecord record, @Nullable Object key, @Nullable Object value) {
+        IncomingCloudEventMetadata<Object> event = readsEvents ? BinaryCloudEvents.read(record, key, value) : null;
+        return event != null && ForeignTypes.HAS_SMALLRYE_KAFKA ? SmallRyeRecords.event(event) : event;
+    }
+
+    /** The key as a method wants it. Only for channels without a key deserializer. */
+    public @Nullable Object keyAs(IncomingRecord record, Class<?> type) {
+        return read(
+                (topic, headers, key) -> key == null ? null : DefaultSerde.read(key, type),
+                record,
+                record.headers(),
+                true);
+    }
+
+    /** The payload as a method wants it, which {@code reader} knows. */
+    public @Nullable Object valueAs(IncomingRecord record, Function<byte[], Object> reader) {
+        return read(
+                (topic, headers, value) -> value == null ? null : reader.apply(value), record, record.headers(), false);
+    }
+
+    /** Whether payloads are as they come, and to be read as somebody wants them. */
+    public boolean defersPayloads() {
+        return values == null;
+    }
+
+    /** The same for keys, which then count as text. */
+    public boolean defersKeys() {
+        return keys == null;
+    }
+
+    private @Nullable Object read(Decoder decoder, IncomingRecord record, List<RecordHeader> headers, boolean isKey) {
+        byte[] bytes = isKey ? record.key() : record.value();
+        DeserializationFailureHandler<?> handler = isKey ? keyFailures : valueFailures;
+        try {
+            try {
+                return decoder.decode(record.topic(), headers, bytes);
+            } catch (RuntimeException e) {
+                if (handler == null) {
+                    throw e;
+                }
+                return handler.handle(record, isKey, e);
+            }
+        } catch (RuntimeException e) {
+            if (failsOnUnreadable) {
+                throw failure(e);
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.connector.serde;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package io.rowlock.connector.serde;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Names of Kafka's classes in a configuration ask for nothing on the class path, where these tests have nothing of Kafka's. */
+class WithoutKafkaTest {
+
+    private static final String PACKAGE = "org.apache.kafka.common.serialization.";
+
+    @Test
+    void kafkasNamesDo() {
+        assertThatThrownBy(() -> Class.forName(PACKAGE + "IntegerSerializer"))
+                .isInstanceOf(ClassNotFoundException.class);
+        byte[] bytes = Encoder.of(PACKAGE + "IntegerSerializer", true, Map.of(), new SerdeWorker("test"))
+                .encode("topic", new ArrayList<>(), 258);
+        assertThat(bytes).containsExactly(0, 0, 1, 2);
+        assertThat(Decoder.of(PACKAGE + "IntegerDeserializer", true, Map.of(), new SerdeWorker("test"))
+                        .decode("topic", new ArrayList<>(), bytes))
+                .isEqualTo(258);
+    }
+
+    @Test
+    void otherClassesSayWhatIsWrongWithThem() {
+        assertThatThrownBy(() -> Encoder.of("no.such.Serializer", true, Map.of(), new SerdeWorker("test")))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("no.such.Serializer");
+        assertThatThrownBy(() -> Encoder.of(Object.class.getName(), true, Map.of(), new SerdeWorker("test")))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("neither a io.rowlock.connector.Serializer nor one of Kafka's");
+    }
+}

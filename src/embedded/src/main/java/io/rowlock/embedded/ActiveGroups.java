@@ -1,0 +1,54 @@
+package io.rowlock.embedded;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.embedded.BrokerAdmin.Requests;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.MalformedMessageException;
+import io.rowlock.protocol.message.ConsumerProtocolSubscription;
+import io.rowlock.protocol.message.DescribeGroupsRequest;
+import io.rowlock.protocol.message.DescribeGroupsResponse;
+import io.rowlock.protocol.message.DescribeGroupsResponse.DescribedGroup;
+import io.rowlock.protocol.message.DescribeGroupsResponse.DescribedGroupMember;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What groups with members consume. */
+final class ActiveGroups {
+
+    private static final String STABLE = "Stable";
+    private static final String CONSUMERS = "consumer";
+
+    private ActiveGroups() {}
+
+    /** Which of {@code topics} they consume: all where a group does not say, as while it rebalances. */
+    static Set<String> topicsOf(Requests requests, List<String> groups, Set<String> topics) {
+        if (groups.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> consumed = new HashSet<>();
+        DescribeGroupsResponse response = requests.send(
+                ApiKey.DESCRIBE_GROUPS, new DescribeGroupsRequest().setGroups(groups), DescribeGroupsResponse.class);
+        for (DescribedGroup group : response.groups()) {
+            if (!group.groupState().equals(STABLE) || !group.protocolType().equals(CONSUMERS)) {
+                return topics;
+            }
+            for (DescribedGroupMember member : group.members()) {
+                consumed.addAll(subscribed(member));
+            }
+        }
+        consumed.retainAll(topics);
+        return consumed;
+    }
+
+    private static List<String> subscribed(DescribedGroupMember member) {
+        ByteBuf bytes = Unpooled.wrappedBuffer(member.memberMetadata());
+        if (bytes.readableBytes() < Short.BYTES) {
+            throw new MalformedMessageException("consumer " + member.memberId() + " does not say what it consumes");
+        }
+        bytes.skipBytes(Short.BYTES);
+        // Every version begins with what version 0 is.
+        return ConsumerProtocolSubscription.read(bytes, (short) 0).topics();
+    }
+}

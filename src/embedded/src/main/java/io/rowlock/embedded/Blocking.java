@@ -1,0 +1,30 @@
+package io.rowlock.embedded;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Waits for what the engine does without blocking. */
+final class Blocking {
+
+    /** Everything is in this process: what takes longer will not come. */
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private Blocking() {}
+
+    /** @param what is waited for, as the subject of a sentence */
+    static <T> T await(String what, CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new EmbeddedBrokerException(what + " was not waited for: this thread was interrupted", e);
+        } catch (TimeoutException e) {
+            throw new EmbeddedBrokerException(what + " did not come within " + TIMEOUT.toSeconds() + " s", e);
+        } catch (ExecutionException e) {
+            throw new EmbeddedBrokerException(what + " failed: " + e.getCause(), e.getCause());
+        }
+    }
+}

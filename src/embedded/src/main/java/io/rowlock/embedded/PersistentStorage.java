@@ -1,0 +1,86 @@
+package io.rowlock.embedded;
+
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.directory.DirectoryLockedException;
+import io.rowlock.log.directory.ForeignDirectories;
+import io.rowlock.log.directory.ForeignDirectoryException;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.Disk;
+import io.rowlock.ports.PermissionRepairingDisk;
+import io.rowlock.ports.RandomSource;
+import io.rowlock.ports.RealDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+
+/**
+ * Data that the next broker at the same directory goes on with. What a node has in PostgreSQL is in two small files, each written
+ * before anybody hears of the change. They are not synced, like records: event loops write them.
+ */
+final class PersistentStorage implements Storage {
+
+    private final Path root;
+    private final Clock clock;
+    private final RandomSource random;
+    private final Disk disk;
+    private final ClusterFile clusterFile;
+    private final OffsetsFile offsetsFile;
+
+    PersistentStorage(Path root, Clock clock, RandomSource random) {
+        this.root = root;
+        this.clock = clock;
+        this.random = random;
+        this.disk = new PermissionRepairingDisk(new RealDisk(), root);
+        Disk unsynced = new UnsyncedDisk(disk);
+        this.clusterFile = new ClusterFile(unsynced, root);
+        this.offsetsFile = new OffsetsFile(unsynced, root);
+    }
+
+    @Override
+    public LogDirectory open(CloseableStack parts) throws IOException {
+        try {
+            ForeignDirectories.requireNotForeign(disk, root);
+            ClusterFile.claim(disk, root);
+            LogDirectory directory = LogDirectory.open(new LogEnvironment(disk, clock, random), root);
+            parts.add(directory);
+            return directory;
+        } catch (ForeignDirectoryException e) {
+            throw new EmbeddedBrokerException(String.valueOf(e.getMessage()), e);
+        } catch (DirectoryLockedException e) {
+            throw new EmbeddedBrokerException("The directory " + root + " is in use by another broker", e);
+        }
+    }
+
+    @Override
+    public InMemoryMetadataStore cluster() throws IOException {
+        MetadataImage before = clusterFile.read();
+        return before == MetadataImage.EMPTY
+                ? new InMemoryMetadataStore(clock, random)
+                : new InMemoryMetadataStore(clock, before);
+    }
+
+    @Override
+    public void persistChangesOf(MetadataCache metadata) {
+        metadata.addListener((before, now, change) -> {
+            try {
+                clusterFile.write(now);
+            } catch (IOException e) {
+                throw new UncheckedIOException("topics and settings cannot be kept", e);
+            }
+        });
+    }
+
+    @Override
+    public GroupStore groups(InMemoryMetadataStore cluster, Membership membership) throws IOException {
+        PersistentGroupStore groups = new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile);
+        groups.restore(membership.nodeId(), membership.brokerEpoch());
+        return groups;
+    }
+}

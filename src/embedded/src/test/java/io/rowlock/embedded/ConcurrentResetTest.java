@@ -1,0 +1,51 @@
+package io.rowlock.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.embedded.BrokerAdmin.Requests;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ConcurrentResetTest {
+
+    private static final List<TopicToCreate> DECLARED =
+            List.of(new TopicToCreate("orders", 3, Map.of()), new TopicToCreate("others", 2, Map.of()));
+
+    /** As a producer does that goes on: whenever the topic is gone, it is created in another way. */
+    private static final class Disturbed implements Requests {
+
+        private final Requests requests;
+        private int left = 3;
+
+        Disturbed(Requests requests) {
+            this.requests = requests;
+        }
+
+        @Override
+        public <R extends ApiMessage> R send(ApiKey api, ApiMessage request, Class<R> response) {
+            if (api == ApiKey.CREATE_TOPICS && left-- > 0) {
+                BrokerAdmin.create(requests, List.of(new TopicToCreate("orders", 1, Map.of())));
+            }
+            return requests.send(api, request, response);
+        }
+    }
+
+    @Test
+    void topicsOfTheStartComeBackAsTheyWereThoughSomebodyElseCreatesThem() {
+        try (BrokerRuntime engine = BrokerRuntime.start(0, null, BrokerSettings.of(Map.of()))) {
+            BrokerAdmin administration = new BrokerAdmin(engine);
+            administration.create(DECLARED);
+            administration.withConnection(requests -> {
+                new BrokerReset(administration, DECLARED).run(new Disturbed(requests));
+                assertThat(BrokerAdmin.topics(requests))
+                        .extracting(
+                                topic -> topic.name() + " " + topic.partitions().size())
+                        .containsExactlyInAnyOrder("orders 3", "others 2");
+            });
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package io.rowlock.bench.broker;
+
+import io.rowlock.bench.floor.BareProcess;
+import io.rowlock.bench.measure.CpuTime;
+import io.rowlock.bench.workload.BenchCase;
+import io.rowlock.bench.workload.BenchWorkload;
+import io.rowlock.bench.workload.CommitWorkload;
+import io.rowlock.systemtest.process.ImageJava;
+import io.rowlock.systemtest.process.KafkaCluster;
+import io.rowlock.systemtest.process.KafkaProcess;
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.systemtest.process.RowlockCluster;
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/**
+ * A broker, or a cluster of them, that takes part, running on fresh data.
+ *
+ * @param name for the table
+ * @param servers its processes; none where it cannot take part
+ * @param postmaster its PostgreSQL, if it has one and that runs
+ * @param topicConfigs for every topic it gets
+ * @param closer what to close
+ */
+public record BenchTarget(
+        String name,
+        List<? extends ServerProcess> servers,
+        Supplier<Optional<ProcessHandle>> postmaster,
+        Map<String, String> topicConfigs,
+        Closer closer)
+        implements AutoCloseable {
+    /** Kafka's minute would let more data pile up on its side than on Rowlock's, which deletes at once. */
+    private static final Map<String, String> KAFKA_SETTINGS = Map.of("log.segment.delete.delay.ms", "1000");
+
+    /** It keeps a file open for each partition, and ends when its process may open no more: with 20,000 it did. */
+    private static final int KAFKA_PARTITIONS_MAX = 10_000;
+
+    /** Brokers refuse much more. */
+    private static final int PARTITIONS_PER_REQUEST = 5_000;
+
+    private static final Map<String, String> MIN_ISR_2 = Map.of("min.insync.replicas", "2");
+
+    private static final String BARE = "bare loop";
+
+    /** Ends all processes. */
+    @FunctionalInterface
+    public interface Closer {
+        void close();
+    }
+
+    public static BenchTarget rowlock(BenchCase each) {
+        Map<String, String> settings =
+                each.fsync() == FsyncMode.NEITHER ? Map.of("rowlock.log.durability", "replicated") : Map.of();
+        List<String> jvmOptions = jvmOptions(each.workload().launch().heap(), each.workload());
+        if (each.workload().launch() == LaunchMode.IMAGE) {
+            return installed(freshHome(each.name() + "-rowlock"), jvmOptions);
+        }
+        if (each.nodes() == 1) {
+            return rowlock(each.name(), jvmOptions, settings);
+        }
+        RowlockCluster cluster =
+                RowlockCluster.direct(freshHome(each.name() + "-rowlock"), each.nodes(), jvmOptions, id -> settings);
+        cluster.start();
+        return new BenchTarget(
+                "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
+    }
+
+    private static BenchTarget installed(Path home, List<String> jvmOptions) {
+        Path java = imageJava();
+        PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
+        return withPostgres(
+                "Rowlock", postgres, () -> InstalledNode.in(home.resolve("node"), java, jvmOptions, postgres.access()));
+    }
+
+    /** Starts one broker; {@code postgres} ends with it. */
+    private static BenchTarget withPostgres(String name, PostgresServer postgres, Supplier<ServerProcess> broker) {
+        try {
+            ServerProcess server = broker.get();
+            server.start();
+            return new BenchTarget(name, List.of(server), postgres::process, Map.of(), () -> {
+                server.close();
+                postgres.close();
+            });
+        } catch (RuntimeException e) {
+            postgres.close();
+            throw e;
+        }
+    }
+
+    private static Path imageJava() {
+        return ImageJava.home()
+                .orElseThrow(() -> new IllegalStateException(ImageJava.MISSING + ": install one for this case"));
+    }
+
+    public static BenchTarget kafka(BenchCase each, String name) {
+        if (!kafkaSupports(each.workload())) {
+            return new BenchTarget(name, List.of(), Optional::empty, Map.of(), () -> {});
+        }
+        Map<String, String> topicConfigs = each.fsync() == FsyncMode.BOTH ? Map.of("flush.messages", "1") : Map.of();
+        List<String> jvmOptions = jvmOptions(LaunchMode.KAFKA_HEAP, each.workload());
+        if (each.nodes() == 1) {
+            KafkaProcess broker = KafkaProcess.in(freshHome(each.name() + "-" + name), jvmOptions, KAFKA_SETTINGS);
+            if (each.workload().launch() == LaunchMode.IMAGE) {
+                broker.useJava(imageJava());
+            }
+            return started(name, broker, topicConfigs);
+        }
+        Map<String, String> all = new HashMap<>(topicConfigs);
+        all.putAll(MIN_ISR_2);
+        KafkaCluster cluster =
+                KafkaCluster.in(freshHome(each.name() + "-" + name), each.nodes(), jvmOptions, KAFKA_SETTINGS);
+        cluster.start();
+        return new BenchTarget(name, cluster.nodes(), Optional::empty, all, cluster::close);
+    }
+
+    public static boolean kafkaSupports(BenchWorkload work) {
+        return work.partitions() <= KAFKA_PARTITIONS_MAX;
+    }
+
+    /** Syncs where Rowlock does. */
+    public static BenchTarget bare(BenchCase each) {
+        List<Integer> ports = FreePorts.take(each.nodes());
+        List<String> heap = each.workload().launch().heap();
+        if (each.workload() instanceof CommitWorkload) {
+            Path home = freshHome(each.name() + "-bare");
+            PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
+            return withPostgres(BARE, postgres, () -> new BareProcess(home, ports, 0, heap, false, postgres.access()));
+        }
+        List<BareProcess> nodes = IntStream.range(0, each.nodes())
+                .mapToObj(place -> new BareProcess(
+                        freshHome(each.name() + "-bare-" + place),
+                        ports,
+                        place,
+                        heap,
+                        each.fsync() != FsyncMode.NEITHER,
+                        null))
+                .toList();
+        nodes.forEach(BareProcess::launch);
+        nodes.forEach(BareProcess::awaitServing);
+        return new BenchTarget(BARE, nodes, Optional::empty, Map.of(), () -> nodes.forEach(BareProcess::close));
+    }
+
+    private static List<String> jvmOptions(List<String> heap, BenchWorkload work) {
+        return Stream.concat(heap.stream(), work.jvmOptions().stream()).toList();
+    }
+
+    public static BenchTarget rowlock(String caseName, Map<String, String> settings) {
+        return rowlock(caseName, LaunchMode.SAME_HEAP.heap(), settings);
+    }
+
+    private static BenchTarget rowlock(String caseName, List<String> jvmOptions, Map<String, String> settings) {
+        RowlockProcess node = RowlockProcess.in(freshHome(caseName + "-rowlock"), jvmOptions, settings);
+        node.start();
+        return new BenchTarget("Rowlock", List.of(node), node::postmaster, Map.of(), node::close);
+    }
+
+    public static BenchTarget kafka(String caseName) {
+        return started(
+                "Kafka",
+                KafkaProcess.in(freshHome(caseName + "-Kafka"), LaunchMode.KAFKA_HEAP, KAFKA_SETTINGS),
+                Map.of());
+    }
+
+    private static BenchTarget started(String name, KafkaProcess broker, Map<String, String> topicConfigs) {
+        broker.start();
+        return new BenchTarget(name, List.of(broker), Optional::empty, topicConfigs, broker::close);
+    }
+
+    private static Path freshHome(String name) {
+        Path home = ProjectLayout.root().resolve("src/harness/bench/target/processes/" + name);
+        ServerProcess.deleteTree(home);
+        return home;
+    }
+
+    /** The one broker of a contender that has no more. */
+    public ServerProcess server() {
+        return servers.get(0);
+    }
+
+    /** A {@code bootstrap.servers} value. */
+    public String bootstrap() {
+        return servers.stream().map(ServerProcess::bootstrap).collect(Collectors.joining(","));
+    }
+
+    public void createTopic(String topic, int partitions) {
+        int first = Math.min(partitions, PARTITIONS_PER_REQUEST);
+        NewTopic described = new NewTopic(topic, first, (short) Math.min(3, servers.size())).configs(topicConfigs);
+        callAdmin(
+                "create " + topic,
+                admin -> admin.createTopics(List.of(described)).all());
+        for (int there = first; there < partitions; there += PARTITIONS_PER_REQUEST) {
+            NewPartitions more = NewPartitions.increaseTo(Math.min(partitions, there + PARTITIONS_PER_REQUEST));
+            callAdmin(
+                    "enlarge " + topic,
+                    admin -> admin.createPartitions(Map.of(topic, more)).all());
+        }
+    }
+
+    public void deleteTopic(String topic) {
+        callAdmin("delete " + topic, admin -> admin.deleteTopics(List.of(topic)).all());
+    }
+
+    /** One small record to each partition. */
+    public void writeToEach(String topic, int partitions) {
+        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrap()), new ByteArraySerializer(), new ByteArraySerializer())) {
+            List<Future<RecordMetadata>> answers = new ArrayList<>();
+            for (int partition = 0; partition < partitions; partition++) {
+                answers.add(producer.send(new ProducerRecord<>(topic, partition, null, new byte[100])));
+            }
+            for (Future<RecordMetadata> each : answers) {
+                each.get();
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(name + " refuses a record", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** Apache Kafka makes the topic for its groups when somebody first asks for one, which is not to be measured. */
+    public void awaitCoordinator() {
+        callAdmin(
+                "find a coordinator",
+                admin -> admin.listConsumerGroupOffsets("nobody").all());
+    }
+
+    private void callAdmin(String what, Function<Admin, KafkaFuture<?>> request) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap()))) {
+            request.apply(admin).get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(name + " cannot " + what, e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** Processor seconds of all brokers themselves so far. */
+    public double brokerCpuSeconds() {
+        return servers.stream()
+                .mapToDouble(server -> CpuTime.ofProcess(server.pid()))
+                .sum();
+    }
+
+    /** Processor seconds of the contender's PostgreSQL so far; 0 where there is none. */
+    public double postgresCpuSeconds() {
+        return postmaster.get().map(CpuTime::ofTree).orElse(0.0);
+    }
+
+    /** The PostgreSQL of a single node. */
+    public Optional<PostgresAccess> postgres() {
+        if (server() instanceof BareProcess bare) {
+            return bare.postgres();
+        }
+        return server() instanceof RowlockProcess node ? Optional.of(node.postgres()) : Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.bench.broker;
+
+import org.jspecify.annotations.NullMarked;

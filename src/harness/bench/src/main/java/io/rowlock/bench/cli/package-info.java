@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.bench.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,151 @@
+package io.rowlock.bench.client;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.HdrHistogram.Histogram;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long records take from a stock producer to stock consumers in the same process. Each carries the time at which the rate wanted it sent, whenever that
+ * was possible: a broker that stands still for a second is late for all the records of that second, and not for the one that waited (coordinated omission).
+ */
+public final class OpenLoop {
+    public static final String CLIENT_ID = "open-loop";
+    public static final int RECORD_BYTES = 1_024;
+    public static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99, 100};
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final String bootstrap;
+    private final TopicPartition partition;
+    private final long nanosBetween;
+    private final int warmUp;
+    private final int records;
+    private final AtomicReference<@Nullable Exception> sendFailure = new AtomicReference<>();
+
+    private OpenLoop(String bootstrap, String topic, int rate, int warmUp, int records) {
+        this.bootstrap = bootstrap;
+        this.partition = new TopicPartition(topic, 0);
+        this.nanosBetween = 1_000_000_000L / rate;
+        this.warmUp = warmUp;
+        this.records = records;
+    }
+
+    /** @param arguments bootstrap servers, topic with one partition, records per second, how many are not counted, records in all, consumers */
+    public static void main(String... arguments) throws InterruptedException, ExecutionException {
+        OpenLoop loop = new OpenLoop(
+                arguments[0],
+                arguments[1],
+                Integer.parseInt(arguments[2]),
+                Integer.parseInt(arguments[3]),
+                Integer.parseInt(arguments[4]));
+        Histogram latencies = loop.run(Integer.parseInt(arguments[5]));
+        StringBuilder line = new StringBuilder("latencies in ms:");
+        for (double percentile : PERCENTILES) {
+            line.append(' ').append(latencies.getValueAtPercentile(percentile) / 1e6);
+        }
+        System.out.println(line);
+    }
+
+    private Histogram run(int consumers) throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newFixedThreadPool(consumers);
+        try {
+            List<Future<Histogram>> readers = new ArrayList<>();
+            for (int i = 0; i < consumers; i++) {
+                Consumer<byte[], byte[]> consumer = consumer();
+                readers.add(threads.submit(() -> read(consumer)));
+            }
+            send();
+            Histogram all = histogram();
+            for (Future<Histogram> each : readers) {
+                all.add(each.get());
+            }
+            return all;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static Histogram histogram() {
+        return new Histogram(3);
+    }
+
+    private void send() throws ExecutionException {
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "acks", "all", "client.id", CLIENT_ID);
+        try (Producer<byte[], byte[]> producer =
+                new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.partitionsFor(partition.topic());
+            long begin = System.nanoTime();
+            for (int i = 0; i < records; i++) {
+                long due = begin + i * nanosBetween;
+                for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+                    LockSupport.parkNanos(left);
+                }
+                byte[] value =
+                        ByteBuffer.allocate(RECORD_BYTES).putInt(i).putLong(due).array();
+                Future<RecordMetadata> unused =
+                        producer.send(new ProducerRecord<>(partition.topic(), value), (metadata, e) -> {
+                            if (e != null) {
+                                sendFailure.set(e);
+                            }
+                        });
+            }
+            producer.flush();
+        }
+        if (sendFailure.get() != null) {
+            throw new ExecutionException("a record was refused", sendFailure.get());
+        }
+    }
+
+    /** One that knows where it begins. */
+    private Consumer<byte[], byte[]> consumer() {
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "enable.auto.commit", false);
+        Consumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        consumer.assign(List.of(partition));
+        consumer.seekToBeginning(List.of(partition));
+        consumer.position(partition);
+        return consumer;
+    }
+
+    private Histogram read(Consumer<byte[], byte[]> from) {
+        Histogram latencies = histogram();
+        try (Consumer<byte[], byte[]> consumer = from) {
+            long lastHeard = System.nanoTime();
+            for (int read = 0; read < records; ) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(1))) {
+                    lastHeard = System.nanoTime();
+                    ByteBuffer value = ByteBuffer.wrap(record.value());
+                    if (value.getInt() >= warmUp) {
+                        latencies.recordValue(lastHeard - value.getLong());
+                    }
+                    read++;
+                }
+                if (System.nanoTime() - lastHeard > TIMEOUT.toNanos()) {
+                    throw new IllegalStateException(
+                            "nothing for " + TIMEOUT + " after " + read + " of " + records + " records");
+                }
+            }
+        }
+        return latencies;
+    }
+}

@@ -1,0 +1,193 @@
+package io.rowlock.bench.comparison;
+
+import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.report.ComparisonTable;
+import io.rowlock.bench.report.FinishedRuns;
+import io.rowlock.bench.report.PairedRuns;
+import io.rowlock.bench.report.PairedRuns.Side;
+import io.rowlock.bench.report.ResultsPage;
+import io.rowlock.bench.workload.BenchCase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures Rowlock and Apache Kafka in one run: both started on fresh data, warmed up for each case, then measured in turns. Cases that need the same of
+ * their brokers share them, since a JVM takes longer to warm up than a case to be measured. Progress goes to standard error, the table to standard output.
+ */
+public final class SideBySide implements AutoCloseable {
+    private static final long SETTLE_MILLIS = 2_000;
+
+    private final ComparisonOptions options;
+    private final FinishedRuns finished;
+    private final Map<Side, CaseRunner> running = new EnumMap<>(Side.class);
+
+    private SideBySide(ComparisonOptions options, FinishedRuns finished) {
+        this.options = options;
+        this.finished = finished;
+    }
+
+    /** @param arguments see {@link ComparisonOptions#USAGE} */
+    public static void run(String... arguments) throws IOException {
+        ComparisonOptions options = ComparisonOptions.parse(arguments);
+        FinishedRuns finished = options.file() == null ? FinishedRuns.inMemory() : FinishedRuns.in(options.file());
+        if (options.pairs() > 0) {
+            finished.note(machine());
+        }
+        if (options.discardsRuns()) {
+            discardRuns(options, finished);
+        }
+        System.out.println(conditions(options.pairs()));
+        System.out.println();
+        System.out.println(
+                ComparisonTable.head(options.selfCheck() ? "Apache Kafka again" : "Rowlock", "Apache Kafka"));
+        List<String> failed = new ArrayList<>();
+        for (List<BenchCase> sharing : BenchCase.bySetup(options.cases())) {
+            try (SideBySide brokers = new SideBySide(options, finished)) {
+                for (BenchCase each : sharing) {
+                    if (!brokers.report(each)) {
+                        failed.add(each.name());
+                    }
+                }
+            }
+        }
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException("failed: " + failed);
+        }
+    }
+
+    private static void discardRuns(ComparisonOptions options, FinishedRuns finished) throws IOException {
+        for (BenchCase each : options.cases()) {
+            for (Side side : Side.values()) {
+                finished.remove(side.of(series(each, options)), options.scale());
+            }
+            if (!options.selfCheck()) {
+                finished.remove(each.profileSeries(), options.scale());
+            }
+        }
+    }
+
+    private static String series(BenchCase each, ComparisonOptions options) {
+        return each.name() + (options.selfCheck() ? " against itself" : "");
+    }
+
+    private static String conditions(int pairs) throws IOException {
+        return machine()
+                + "; each broker with a heap of up to 1 GiB and the JVM's default collector; a warm-up, then %d measured runs of each, in turns; GB is 10^9 bytes of payload."
+                        .formatted(pairs);
+    }
+
+    private static String machine() throws IOException {
+        return "%d processors (%s), %s %s, JVM %s"
+                .formatted(
+                        Runtime.getRuntime().availableProcessors(),
+                        processor(),
+                        System.getProperty("os.name"),
+                        System.getProperty("os.version"),
+                        System.getProperty("java.vm.version"));
+    }
+
+    private static String processor() throws IOException {
+        return Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
+                .filter(line -> line.startsWith("model name"))
+                .map(line -> line.substring(line.indexOf(':') + 2))
+                .findFirst()
+                .orElse(System.getProperty("os.arch"));
+    }
+
+    /** Measures what is missing of a case and prints its rows; false if it failed. */
+    private boolean report(BenchCase each) {
+        String series = series(each, options);
+        try {
+            measure(each, series);
+            profile(each);
+        } catch (IllegalStateException e) {
+            // The others can still be measured, on new brokers, and this one again by the same command.
+            e.printStackTrace();
+            close();
+            return false;
+        }
+        System.out.print(ComparisonTable.rows(
+                each, PairedRuns.of(series, options.scale(), finished).completePairs()));
+        System.out.flush();
+        if (options.docs()) {
+            ResultsPage.write(finished);
+        }
+        return true;
+    }
+
+    private void measure(BenchCase each, String series) {
+        List<Side> sides = new ArrayList<>(List.of(Side.LEFT, Side.RIGHT));
+        if (each.floor() && !options.selfCheck()) {
+            sides.add(Side.FLOOR);
+        }
+        sides.removeIf(side -> runs(series, side) >= options.pairs());
+        sides.forEach(side -> runner(side, each).warmUp(each, options.scale()));
+        for (int round = 0; round < options.pairs(); round++) {
+            for (Side side : sides) {
+                if (runs(series, side) == round) {
+                    double[] measured = runner(side, each).run(each, options.scale());
+                    finished.add(side.of(series), PairedRuns.withScale(options.scale(), measured));
+                }
+            }
+            // Who goes first changes, so that none always meets the disk as the same other left it.
+            Collections.reverse(sides);
+        }
+    }
+
+    /** After the measured runs, which the profiler would slow down. */
+    private void profile(BenchCase each) {
+        boolean wanted = each.isProfiled() && !options.selfCheck() && options.pairs() > 0;
+        if (wanted
+                && PairedRuns.runs(each.profileSeries(), options.scale(), finished)
+                        .isEmpty()) {
+            CaseRunner rowlock = runner(Side.LEFT, each);
+            rowlock.warmUp(each, options.scale());
+            finished.add(
+                    each.profileSeries(),
+                    PairedRuns.withScale(options.scale(), rowlock.profile(each, options.scale())));
+        }
+    }
+
+    private int runs(String series, Side side) {
+        return PairedRuns.runs(side.of(series), options.scale(), finished).size();
+    }
+
+    private CaseRunner runner(Side side, BenchCase each) {
+        return running.computeIfAbsent(side, any -> new CaseRunner(start(side, each)));
+    }
+
+    private BenchTarget start(Side side, BenchCase each) {
+        return switch (side) {
+            case LEFT -> options.selfCheck() ? BenchTarget.kafka(each, "again") : BenchTarget.rowlock(each);
+            case RIGHT -> BenchTarget.kafka(each, "Kafka");
+            case FLOOR -> BenchTarget.bare(each);
+        };
+    }
+
+    /** Ends the brokers. */
+    @Override
+    public void close() {
+        running.values().forEach(CaseRunner::close);
+        running.clear();
+    }
+
+    /** Time for both to end what a run left to do. */
+    public static void settle() {
+        sleep(SETTLE_MILLIS);
+    }
+
+    public static void sleep(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+}

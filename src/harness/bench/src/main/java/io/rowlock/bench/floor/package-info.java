@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.bench.floor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.bench.micro;
+
+import org.jspecify.annotations.NullMarked;

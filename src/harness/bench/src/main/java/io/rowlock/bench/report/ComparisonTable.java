@@ -1,0 +1,54 @@
+package io.rowlock.bench.report;
+
+import io.rowlock.bench.workload.BenchCase;
+import io.rowlock.bench.workload.BenchWorkload;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** The table, row by row as the cases end. */
+public final class ComparisonTable {
+    private ComparisonTable() {}
+
+    public static String head(String left, String right) {
+        return "| work | measure | " + left + ": median (min to max) | " + right + ": median (min to max) | ratio |\n"
+                + "| --- | --- | --- | --- | --- |";
+    }
+
+    /** What was measured of a case, a line for each measure; nothing where no pair was. */
+    public static String rows(BenchCase each, PairedRuns pairs) {
+        StringBuilder rows = new StringBuilder();
+        String title =
+                "%s (%s, scale %s)".formatted(each.title(), BenchWorkload.count(pairs.count(), "pair"), pairs.scale());
+        List<String> measures = pairs.count() == 0 ? List.of() : each.workload().measures();
+        for (int i = 0; i < measures.size(); i++) {
+            int column = i;
+            append(rows, i == 0 ? title : "", measures.get(i), pairs.left(), pairs.right(), run -> run[column]);
+            if (!pairs.floor().isEmpty() && !measures.get(i).startsWith("PostgreSQL")) {
+                append(
+                        rows,
+                        "",
+                        "a bare loop in its place: " + measures.get(i),
+                        pairs.floor(),
+                        pairs.right(),
+                        run -> run[column]);
+            }
+        }
+        return rows.toString();
+    }
+
+    /** One line: how both sides did in one measure. */
+    private static void append(
+            StringBuilder rows,
+            String work,
+            String measure,
+            List<double[]> left,
+            List<double[]> right,
+            ToDoubleFunction<double[]> value) {
+        Spread ours = Spread.of(left, value);
+        Spread theirs = Spread.of(right, value);
+        String ratio = theirs.median() == 0 || Double.isNaN(theirs.median())
+                ? ""
+                : Spread.number(ours.median() / theirs.median());
+        rows.append("| %s | %s | %s | %s | %s |\n".formatted(work, measure, ours, theirs, ratio));
+    }
+}

@@ -1,0 +1,40 @@
+package io.rowlock.bench.report;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Many measurements of the same thing as a row of a table. */
+public final class DistributionTable {
+    public static final String HEAD = "| fault | runs | until | min, ms | median, ms | p90, ms | max, ms |\n"
+            + "| --- | --- | --- | --- | --- | --- | --- |";
+
+    private DistributionTable() {}
+
+    /**
+     * One row.
+     *
+     * @param what for the first column
+     * @param until for the third
+     * @param runs what was measured in each, at least one
+     * @param column which of it, in milliseconds
+     */
+    public static String row(String what, String until, List<double[]> runs, int column) {
+        double[] sorted = runs.stream().mapToDouble(run -> run[column]).sorted().toArray();
+        return String.format(
+                Locale.ROOT,
+                "| %s | %d | %s | %.0f | %.0f | %.0f | %.0f |",
+                what,
+                sorted.length,
+                until,
+                percentile(sorted, 0),
+                percentile(sorted, 50),
+                percentile(sorted, 90),
+                percentile(sorted, 100));
+    }
+
+    /** The least of them that so many percent are not above. */
+    static double percentile(double[] sorted, int percent) {
+        int rank = (int) Math.ceil(percent / 100.0 * sorted.length);
+        return sorted[Math.max(1, rank) - 1];
+    }
+}

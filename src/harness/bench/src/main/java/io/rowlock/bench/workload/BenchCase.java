@@ -1,0 +1,139 @@
+package io.rowlock.bench.workload;
+
+import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.broker.FsyncMode;
+import io.rowlock.bench.broker.LaunchMode;
+import io.rowlock.bench.cli.UsageException;
+import io.rowlock.bench.floor.BareBroker;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What is measured on both sides.
+ *
+ * @param name for the command line
+ * @param nodes of each contender; with several, partitions have three replicas of which two must have a record
+ * @param fsync when they acknowledge
+ * @param workload of one run
+ * @param floor whether a {@link BareBroker} takes its turns as well
+ */
+public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload workload, boolean floor) {
+    private static final int KIB = 1_024;
+
+    /** In the order of the table. Another case is another line. */
+    public static final List<BenchCase> ALL = List.of(
+            produce("produce-1k", KIB, 1, 1_000_000, FsyncMode.NEITHER).withFloor(),
+            produce("synced-against-unsynced", KIB, 1, 1_000_000, FsyncMode.ROWLOCK)
+                    .withFloor(),
+            produce("synced-against-synced", KIB, 1, 500_000, FsyncMode.BOTH).withFloor(),
+            produce("produce-1k-12", KIB, 12, 1_000_000, FsyncMode.NEITHER),
+            produce("produce-1k-12-synced", KIB, 12, 1_000_000, FsyncMode.ROWLOCK)
+                    .withFloor(),
+            produce("produce-1k-12-both-synced", KIB, 12, 200_000, FsyncMode.BOTH),
+            produce("produce-1k-100", KIB, 100, 1_000_000, FsyncMode.NEITHER),
+            produce("produce-1k-1000", KIB, 1_000, 1_000_000, FsyncMode.NEITHER),
+            produce("produce-1k-1000-synced", KIB, 1_000, 500_000, FsyncMode.ROWLOCK),
+            produce("produce-1k-10000", KIB, 10_000, 1_000_000, FsyncMode.NEITHER),
+            produce("produce-1k-20000", KIB, 20_000, 1_000_000, FsyncMode.NEITHER),
+            compressed("produce-1k-lz4", "lz4", FsyncMode.NEITHER),
+            compressed("produce-1k-zstd", "zstd", FsyncMode.NEITHER),
+            produce("produce-100b", 100, 1, 5_000_000, FsyncMode.NEITHER),
+            produce("produce-100b-12", 100, 12, 5_000_000, FsyncMode.NEITHER).withFloor(),
+            produce("produce-100b-12-synced", 100, 12, 5_000_000, FsyncMode.ROWLOCK),
+            produce("produce-100b-1000", 100, 1_000, 2_000_000, FsyncMode.NEITHER)
+                    .withFloor(),
+            produce("produce-10k", 10 * KIB, 1, 200_000, FsyncMode.NEITHER),
+            produce("produce-100k", 100 * KIB, 1, 20_000, FsyncMode.NEITHER),
+            produce("produce-100k-synced", 100 * KIB, 1, 20_000, FsyncMode.ROWLOCK),
+            produce("produce-100k-12", 100 * KIB, 12, 20_000, FsyncMode.NEITHER),
+            produce("produce-100k-1000", 100 * KIB, 1_000, 20_000, FsyncMode.NEITHER),
+            new BenchCase("replicate-1k", 3, FsyncMode.NEITHER, new ProduceWorkload(KIB, 3, 500_000, "none"), true),
+            single("consume-1k", FsyncMode.NEITHER, new CatchUpWorkload(KIB, 1_000_000, false))
+                    .withFloor(),
+            single("consume-1k-cold", FsyncMode.NEITHER, new CatchUpWorkload(KIB, 1_000_000, true)),
+            single("latency", FsyncMode.ROWLOCK, new FixedRateWorkload(10_000, 1))
+                    .withFloor(),
+            single("tail-1", FsyncMode.NEITHER, new FixedRateWorkload(1_000, 1)),
+            single("tail-10", FsyncMode.NEITHER, new FixedRateWorkload(1_000, 10)),
+            single("tail-100", FsyncMode.NEITHER, new FixedRateWorkload(1_000, 100)),
+            single("connections-1", FsyncMode.NEITHER, new ConnectionsWorkload(1)),
+            single("connections-10", FsyncMode.NEITHER, new ConnectionsWorkload(10)),
+            single("connections-100", FsyncMode.NEITHER, new ConnectionsWorkload(100)),
+            single("connections-1000", FsyncMode.NEITHER, new ConnectionsWorkload(1_000)),
+            single("connections-5000", FsyncMode.NEITHER, new ConnectionsWorkload(5_000)),
+            single(
+                    "partition-memory",
+                    FsyncMode.ROWLOCK,
+                    new MemoryWorkload("partition", 1_000, MemoryWorkload::partitions)),
+            single(
+                    "connection-memory",
+                    FsyncMode.ROWLOCK,
+                    new MemoryWorkload("connection", 1_000, MemoryWorkload::connections)),
+            single("commit-1", FsyncMode.ROWLOCK, new CommitWorkload(1, 20_000)).withFloor(),
+            single("commit-64", FsyncMode.ROWLOCK, new CommitWorkload(64, 3_000)),
+            single("start", FsyncMode.ROWLOCK, new StartupWorkload(1_000)),
+            single("idle", FsyncMode.ROWLOCK, new IdleWorkload(LaunchMode.GROWING_HEAP))
+                    .withFloor(),
+            single("idle-whole-heap", FsyncMode.ROWLOCK, new IdleWorkload(LaunchMode.SAME_HEAP)));
+
+    /** @throws UsageException if there is none */
+    public static BenchCase named(String name) {
+        return ALL.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UsageException("unknown case " + name));
+    }
+
+    private static BenchCase produce(String name, int recordBytes, int partitions, int records, FsyncMode synced) {
+        return single(name, synced, new ProduceWorkload(recordBytes, partitions, records, "none"));
+    }
+
+    private static BenchCase compressed(String name, String codec, FsyncMode synced) {
+        return single(name, synced, new ProduceWorkload(KIB, 1, 1_000_000, codec));
+    }
+
+    private static BenchCase single(String name, FsyncMode synced, BenchWorkload work) {
+        return new BenchCase(name, 1, synced, work, false);
+    }
+
+    private BenchCase withFloor() {
+        return new BenchCase(name, nodes, fsync, workload, true);
+    }
+
+    /** The cases that can run on the same brokers, one after the other. */
+    public static Collection<List<BenchCase>> bySetup(List<BenchCase> cases) {
+        return cases.stream()
+                .collect(Collectors.groupingBy(BenchCase::setup, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private List<Object> setup() {
+        return workload.needsFreshBrokers()
+                ? List.of(name)
+                : List.of(
+                        nodes,
+                        fsync,
+                        workload.launch(),
+                        workload.jvmOptions(),
+                        BenchTarget.kafkaSupports(workload),
+                        workload instanceof CommitWorkload);
+    }
+
+    /** Whether Rowlock has one more run, under the profiler. */
+    public boolean isProfiled() {
+        return floor || workload instanceof CommitWorkload;
+    }
+
+    /** What its profile is kept as. */
+    public String profileSeries() {
+        return name + " profile";
+    }
+
+    /** For the reader. */
+    public String title() {
+        return workload.title() + (nodes == 1 ? "" : ", replication factor 3 on three nodes, two in sync") + ", "
+                + fsync;
+    }
+}

@@ -1,0 +1,86 @@
+package io.rowlock.embedded;
+
+import static io.rowlock.embedded.StockClients.consume;
+import static io.rowlock.embedded.StockClients.consumer;
+import static io.rowlock.embedded.StockClients.groups;
+import static io.rowlock.embedded.StockClients.next;
+import static io.rowlock.embedded.StockClients.produce;
+import static io.rowlock.embedded.StockClients.topics;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BrokerResetTest {
+
+    private final EmbeddedBroker broker =
+            EmbeddedBroker.builder().topic("orders", 1).start();
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @Test
+    void nothingIsLeftButEmptyTopicsOfTheStart() {
+        produce(broker, "orders", "one");
+        produce(broker, "others", "two");
+        consume(broker, "readers", "orders", 1);
+        assertThat(groups(broker)).containsExactly("readers");
+
+        broker.reset();
+
+        assertThat(topics(broker)).containsExactly("orders");
+        assertThat(groups(broker)).isEmpty();
+        produce(broker, "orders", "three");
+        assertThat(consume(broker, "readers", "orders", 1)).containsExactly("three");
+    }
+
+    /** An application that runs through all tests. */
+    @Test
+    void whoeverConsumesAtThatMomentGoesOn() {
+        try (KafkaConsumer<String, String> consumer = consumer(broker, "application", "orders")) {
+            produce(broker, "orders", "one", "two");
+            assertThat(next(consumer, 1)).contains("one");
+
+            broker.reset();
+
+            produce(broker, "orders", "three");
+            assertThat(next(consumer, 1)).last().isEqualTo("three");
+            assertThat(groups(broker)).containsExactly("application");
+            TopicPartition partition = new TopicPartition("orders", 0);
+            assertThat(consumer.beginningOffsets(List.of(partition))).isEqualTo(Map.of(partition, 2L));
+        }
+    }
+
+    @Test
+    void aTopicOfTheStartComesBackThoughSomebodyWaitsForIt() {
+        try (EmbeddedBroker strict = EmbeddedBroker.builder()
+                        .setting("auto.create.topics.enable", "false")
+                        .topic("orders", 1)
+                        .start();
+                KafkaConsumer<String, String> consumer = consumer(strict, "application", "orders")) {
+            produce(strict, "orders", "one");
+            assertThat(next(consumer, 1)).containsExactly("one");
+            StockClients.delete(strict, "orders");
+            strict.reset();
+            assertThat(topics(strict)).containsExactly("orders");
+        }
+    }
+
+    /** With settings that are the topic's own. */
+    @Test
+    void topicsOfTheStartKeepTheirSettings() {
+        try (EmbeddedBroker compacting = EmbeddedBroker.builder()
+                .topic("table", 3, Map.of("cleanup.policy", "compact"))
+                .start()) {
+            compacting.reset();
+            assertThat(StockClients.config(compacting, "table", "cleanup.policy"))
+                    .isEqualTo("compact");
+        }
+    }
+}

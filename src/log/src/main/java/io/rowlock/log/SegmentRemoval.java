@@ -1,0 +1,104 @@
+package io.rowlock.log;
+
+import io.rowlock.log.compaction.SegmentReplacement;
+import io.rowlock.log.segment.DeletedSegments;
+import io.rowlock.log.segment.Segment;
+import io.rowlock.log.segment.SegmentDeletion;
+import io.rowlock.ports.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Which closed segments leave a log, below its start or for what compaction made of them. Confined to the log's owner. */
+final class SegmentRemoval {
+
+    private final Disk disk;
+    private final Path directory;
+    private final LogContents contents;
+    private final SyncState sync;
+    private final DeletedSegments deleted = new DeletedSegments();
+    private @Nullable SegmentReplacement replacing;
+
+    SegmentRemoval(Disk disk, Path directory, LogContents contents, SyncState sync) {
+        this.disk = disk;
+        this.directory = directory;
+        this.contents = contents;
+        this.sync = sync;
+    }
+
+    /** Has the log begin at {@code offset}, and drops the segments wholly below it. */
+    void advanceLogStart(long offset) {
+        contents.setLogStartOffset(offset);
+        contents.setEpochs(contents.epochs().truncateFromStart(offset));
+        removeBelowLogStart();
+    }
+
+    private void removeBelowLogStart() {
+        LogView view = contents.view();
+        Segment[] segments = view.closedSegments();
+        int gone = 0;
+        // What is being replaced keeps its place until that is done.
+        while (replacing == null
+                && gone < segments.length
+                && view.segmentBaseOffset(gone + 1) <= contents.logStartOffset()) {
+            gone++;
+        }
+        contents.publish(gone == 0 ? segments : Arrays.copyOfRange(segments, gone, segments.length));
+        for (Segment segment : Arrays.copyOf(segments, gone)) {
+            markDeleted(segment);
+        }
+    }
+
+    /** As {@link PartitionLog#beginReplacement}. */
+    boolean beginReplacement(SegmentReplacement replacement) {
+        if (replacing != null || replacement.indexIn(contents.view().closedSegments()) < 0) {
+            return false;
+        }
+        replacing = replacement;
+        return true;
+    }
+
+    /** As {@link PartitionLog#publishReplacement}. */
+    void publishReplacement(SegmentReplacement replacement) {
+        contents.publish(replacement.applyTo(contents.view().closedSegments()));
+        for (Segment segment : replacement.detachOldSegments()) {
+            markDeleted(segment);
+        }
+    }
+
+    /** As {@link PartitionLog#endReplacement()}. */
+    void endReplacement() {
+        replacing = null;
+        removeBelowLogStart();
+    }
+
+    void requireNotReplacing() {
+        if (replacing != null) {
+            throw new IllegalStateException("segments of " + directory + " are being replaced");
+        }
+    }
+
+    /** As {@link PartitionLog#takeDeletion()}. */
+    @Nullable
+    SegmentDeletion takeDeletion() {
+        return deleted.takeDeletion();
+    }
+
+    /** Durably renames what left the log and is still there, so that new segments can have the names. */
+    void renameDeletedSegments() throws IOException {
+        if (deleted.renameAll()) {
+            disk.syncDirectory(directory);
+        }
+    }
+
+    /** Leaves to the next start what is still there. */
+    void abandon() throws IOException {
+        deleted.abandonAll();
+    }
+
+    private void markDeleted(Segment segment) {
+        sync.onSegmentDeleted(segment);
+        deleted.add(segment);
+    }
+}

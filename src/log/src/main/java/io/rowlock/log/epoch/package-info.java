@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.log.epoch;
+
+import org.jspecify.annotations.NullMarked;

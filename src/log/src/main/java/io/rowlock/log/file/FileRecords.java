@@ -1,0 +1,112 @@
+package io.rowlock.log.file;
+
+import io.rowlock.protocol.TransferableRecords;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whole batches in a segment's file. Holds a reference on the file from birth until {@link #release()}, which must be
+ * called exactly once; until then the bytes can be read although the log may have deleted the segment. Thread-safe.
+ */
+public final class FileRecords implements TransferableRecords {
+
+    private static final FileRecords EMPTY = new FileRecords(null, 0, 0);
+
+    private final @Nullable SegmentFile file;
+    private final long position;
+    private final int size;
+
+    /** Takes over one reference on {@code file}. */
+    public FileRecords(@Nullable SegmentFile file, long position, int size) {
+        this.file = file;
+        this.position = position;
+        this.size = size;
+    }
+
+    public static FileRecords empty() {
+        return EMPTY;
+    }
+
+    @Override
+    public int sizeInBytes() {
+        return size;
+    }
+
+    /**
+     * Sends what remains from byte {@code from} (0 up to {@link #sizeInBytes()}) on; returns the bytes sent, which can be
+     * fewer when a non-blocking target is full. Throws {@link EOFException} if a follower's log was truncated meanwhile: the
+     * connection has promised bytes that are gone, and others may stand in their place.
+     */
+    @Override
+    public long transferTo(long from, WritableByteChannel target) throws IOException {
+        long count = size - from;
+        if (count <= 0 || file == null) {
+            return 0;
+        }
+        requireIntact(file);
+        long sent = file.transferTo(position + from, count, target);
+        requireIntact(file);
+        if (sent == 0 && file.size() <= position + from) {
+            throw truncated();
+        }
+        return sent;
+    }
+
+    /** Brings it into the page cache, from where it is sent. Waits for the disk. */
+    public void readAhead() throws IOException {
+        if (file == null) {
+            return;
+        }
+        for (long done = 0; done < size; ) {
+            long read = file.readAhead(position + done, size - done);
+            if (read == 0) {
+                throw truncated();
+            }
+            done += read;
+        }
+    }
+
+    @Override
+    public void readInto(ByteBuffer target) throws IOException {
+        if (file == null) {
+            return;
+        }
+        int limit = target.limit();
+        target.limit(target.position() + size);
+        try {
+            if (file.read(position, target) < size) {
+                throw truncated();
+            }
+            requireIntact(file);
+        } finally {
+            target.limit(limit);
+        }
+    }
+
+    /** Lets go of the file. */
+    @Override
+    public void release() {
+        if (file == null) {
+            return;
+        }
+        try {
+            file.release();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void requireIntact(SegmentFile of) throws EOFException {
+        if (!of.isIntactUpTo(position + size)) {
+            throw truncated();
+        }
+    }
+
+    private EOFException truncated() {
+        return new EOFException("the records at position " + position + " are gone: the file was truncated");
+    }
+}

@@ -1,0 +1,90 @@
+package io.rowlock.log.file;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Kafka's names for the files of a partition. */
+public final class LogFiles {
+
+    public static final String LOG = ".log";
+    public static final String INDEX = ".index";
+    public static final String TIME_INDEX = ".timeindex";
+    public static final String TRANSACTION_INDEX = ".txnindex";
+    public static final String SNAPSHOT = ".snapshot";
+    public static final String EPOCHS = "leader-epoch-checkpoint";
+    public static final String METADATA = "partition.metadata";
+    /** A file without content that stands for a sync which failed, see {@link SyncFailureMarker}. */
+    public static final String SYNC_FAILED = "sync-failed";
+
+    public static final String DELETED_FILE = ".deleted";
+    /** What compaction is writing, of no use yet. */
+    public static final String CLEANED_FILE = ".cleaned";
+    /** What compaction has written and is about to put in the place of other segments. */
+    public static final String SWAP_FILE = ".swap";
+
+    public static final String DELETED_DIRECTORY = "-delete";
+    public static final String STRAY_DIRECTORY = "-stray";
+
+    private static final int DIGITS = 20;
+
+    private static final Pattern DELETED_PARTITION = Pattern.compile(".+-\\d+\\.[0-9a-f]+" + DELETED_DIRECTORY);
+
+    private LogFiles() {}
+
+    /** Whether a deleted partition's directory has this name. An operator's {@code to-delete} does not count. */
+    public static boolean isDeletedDirectory(String name) {
+        return name.endsWith(DELETED_DIRECTORY)
+                && DELETED_PARTITION.matcher(name).matches();
+    }
+
+    public static Path log(Path directory, long baseOffset) {
+        return file(directory, baseOffset, LOG);
+    }
+
+    public static Path index(Path directory, long baseOffset) {
+        return file(directory, baseOffset, INDEX);
+    }
+
+    public static Path timeIndex(Path directory, long baseOffset) {
+        return file(directory, baseOffset, TIME_INDEX);
+    }
+
+    /** Only Kafka writes these so far. */
+    public static Path transactionIndex(Path directory, long baseOffset) {
+        return file(directory, baseOffset, TRANSACTION_INDEX);
+    }
+
+    public static Path snapshot(Path directory, long offset) {
+        return file(directory, offset, SNAPSHOT);
+    }
+
+    public static Path withSuffix(Path path, String suffix) {
+        return path.resolveSibling(path.getFileName() + suffix);
+    }
+
+    /** What the names of a segment's files end with when it left the log, the {@code number}th that did. */
+    public static String deletedSuffix(long number) {
+        return "." + number + DELETED_FILE;
+    }
+
+    /** The offset in a file name of this suffix, or -1 if it is not such a name. */
+    public static long offsetOf(String name, String suffix) {
+        if (name.length() != DIGITS + suffix.length() || !name.endsWith(suffix)) {
+            return -1;
+        }
+        long offset = 0;
+        for (int i = 0; i < DIGITS; i++) {
+            int digit = name.charAt(i) - '0';
+            if (digit < 0 || digit > 9 || offset > (Long.MAX_VALUE - digit) / 10) {
+                return -1;
+            }
+            offset = offset * 10 + digit;
+        }
+        return offset;
+    }
+
+    public static Path file(Path directory, long offset, String suffix) {
+        String digits = Long.toString(offset);
+        return directory.resolve("0".repeat(DIGITS - digits.length()) + digits + suffix);
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.log.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.log.producer;
+
+import org.jspecify.annotations.NullMarked;

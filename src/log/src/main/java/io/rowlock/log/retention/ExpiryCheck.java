@@ -1,0 +1,60 @@
+package io.rowlock.log.retention;
+
+import io.rowlock.log.LogView;
+import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.segment.MaxTimestampScan;
+import java.io.IOException;
+
+/**
+ * Confirms that a segment whose batch headers say it has expired holds no newer record. A header can understate its records'
+ * timestamps: release d81aebf stored headers unchecked, and a plausible header of a compressed batch is still trusted.
+ *
+ * <p>The check reads the records, unless the file's last write has itself expired and happened while batches were validated.
+ * That exception is the steady state, so retention does not read everything once more. Serves one retention check of one log.
+ */
+public final class ExpiryCheck {
+
+    /** After this many bytes no further segment is read, so that deleting need not wait for the scan of a whole log. */
+    static final long SCAN_BYTES_MAX = 256L << 20;
+
+    private final long validatedSinceMillis;
+    private final long scanBytesMax;
+    private long scannedBytes;
+    private boolean incomplete;
+
+    /** @param validatedSinceMillis see {@link TimestampValidationMarker} */
+    public ExpiryCheck(long validatedSinceMillis) {
+        this(validatedSinceMillis, SCAN_BYTES_MAX);
+    }
+
+    ExpiryCheck(long validatedSinceMillis, long scanBytesMax) {
+        this.validatedSinceMillis = validatedSinceMillis;
+        this.scanBytesMax = scanBytesMax;
+    }
+
+    /** Whether it retained a segment only because of the scan limit. The next check continues there. */
+    public boolean isIncomplete() {
+        return incomplete;
+    }
+
+    /** Whether all records of segment {@code i} are older than {@code cutoffMillis}. Blocks on the disk. */
+    public boolean isExpired(LogView view, int i, long cutoffMillis) throws IOException {
+        MaxTimestampScan scan = view.timestampScan(i);
+        int size = view.segmentSizeInBytes(i);
+        int unscanned = size - scan.scannedBytes();
+        if (unscanned > 0) {
+            SegmentFile file = view.segmentFile(i);
+            long lastWrite = file.lastModifiedMillis();
+            if (lastWrite > validatedSinceMillis && lastWrite < cutoffMillis) {
+                return true;
+            }
+            if (scannedBytes >= scanBytesMax) {
+                incomplete = true;
+                return false;
+            }
+            scannedBytes += unscanned;
+            scan.scanUpTo(file, size, lastWrite);
+        }
+        return scan.largest() < cutoffMillis;
+    }
+}

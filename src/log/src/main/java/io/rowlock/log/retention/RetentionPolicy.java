@@ -1,0 +1,104 @@
+package io.rowlock.log.retention;
+
+import java.io.IOException;
+
+/**
+ * Kafka's rules for which segments leave a log: the oldest ones that lie below the log start, that are more than the log may
+ * hold, or whose newest record is too old. Nothing at or above the high watermark goes. Unlike in Kafka, the active segment
+ * goes with the others where all of it lies below the log start.
+ */
+public final class RetentionPolicy {
+
+    private final Segments segments;
+    private final long highWatermark;
+    private final Expiry expiry;
+
+    private RetentionPolicy(Segments segments, long highWatermark, Expiry expiry) {
+        this.expiry = expiry;
+        this.segments = segments;
+        this.highWatermark = highWatermark;
+    }
+
+    /** What a decision needs to know of a log; segments are counted from the oldest (0) to the active one. */
+    public interface Segments {
+
+        long logStartOffset();
+
+        int segmentCount();
+
+        long segmentBaseOffset(int i);
+
+        /** The offset after the last that segment {@code i} may hold. */
+        long segmentEndOffset(int i);
+
+        int segmentSizeInBytes(int i);
+
+        /** Milliseconds. May wait for the disk. */
+        long largestTimestamp(int i) throws IOException;
+    }
+
+    /** The second opinion on a segment that has expired by {@link Segments#largestTimestamp}. */
+    @FunctionalInterface
+    public interface Expiry {
+        /** Whether all records of segment {@code i} are older than {@code cutoffMillis}. May block on the disk. */
+        boolean isExpired(int i, long cutoffMillis) throws IOException;
+    }
+
+    /**
+     * The offset below which everything may go: where a segment begins, or the end of the log if all of it goes.
+     *
+     * @param nowMillis wall-clock time
+     */
+    public static long firstRetainedOffset(
+            Segments segments, long highWatermark, RetentionConfig config, long nowMillis, Expiry expiry)
+            throws IOException {
+        return new RetentionPolicy(segments, highWatermark, expiry).firstRetainedOffset(config, nowMillis);
+    }
+
+    private long firstRetainedOffset(RetentionConfig config, long nowMillis) throws IOException {
+        int gone = 0;
+        while (isDeletable(gone) && segments.segmentEndOffset(gone) <= segments.logStartOffset()) {
+            gone++;
+        }
+        if (config.deleteEnabled()) {
+            gone = skipOverSizeLimit(gone, config.bytes());
+            gone = skipExpired(gone, config.millis(), nowMillis);
+        }
+        int count = segments.segmentCount();
+        return gone < count ? segments.segmentBaseOffset(gone) : segments.segmentEndOffset(count - 1);
+    }
+
+    private boolean isDeletable(int i) {
+        int last = segments.segmentCount() - 1;
+        return i <= last
+                && segments.segmentEndOffset(i) <= highWatermark
+                && (i < last || segments.segmentSizeInBytes(i) > 0);
+    }
+
+    private int skipOverSizeLimit(int from, long bytesMax) {
+        if (bytesMax == RetentionConfig.UNLIMITED) {
+            return from;
+        }
+        long over = -bytesMax;
+        for (int i = from; i < segments.segmentCount(); i++) {
+            over += segments.segmentSizeInBytes(i);
+        }
+        int gone = from;
+        while (isDeletable(gone) && over >= segments.segmentSizeInBytes(gone)) {
+            over -= segments.segmentSizeInBytes(gone);
+            gone++;
+        }
+        return gone;
+    }
+
+    private int skipExpired(int from, long millisMax, long nowMillis) throws IOException {
+        int gone = from;
+        while (millisMax != RetentionConfig.UNLIMITED
+                && isDeletable(gone)
+                && nowMillis - segments.largestTimestamp(gone) > millisMax
+                && expiry.isExpired(gone, nowMillis - millisMax)) {
+            gone++;
+        }
+        return gone;
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.log.retention;
+
+import org.jspecify.annotations.NullMarked;

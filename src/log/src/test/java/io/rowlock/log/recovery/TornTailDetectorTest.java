@@ -1,0 +1,46 @@
+package io.rowlock.log.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.ports.DiskFile;
+import io.rowlock.ports.RealDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tail of the largest segment there can be; {@link LogRecoveryTest} has those of small ones. */
+class TornTailDetectorTest {
+
+    private static final int SIZE = Integer.MAX_VALUE;
+    private static final int TAIL = 100_000;
+
+    @Test
+    void zerosAtTheEndOfTheLargestSegmentAreTheWorkOfACrash(@TempDir Path directory) throws IOException {
+        assertThat(isWorkOfCrash(directory, (byte) 0)).isTrue();
+    }
+
+    /** Each byte says 2, also the one for the format's version. */
+    @Test
+    void aBatchThatTheLargestSegmentCutsOffIsTheWorkOfACrash(@TempDir Path directory) throws IOException {
+        assertThat(isWorkOfCrash(directory, (byte) 2)).isTrue();
+    }
+
+    @Test
+    void otherBytesAtTheEndOfTheLargestSegmentAreDamage(@TempDir Path directory) throws IOException {
+        assertThat(isWorkOfCrash(directory, (byte) 7)).isFalse();
+    }
+
+    /** Of a file that takes up no more of the disk than its tail. */
+    private static boolean isWorkOfCrash(Path directory, byte filledWith) throws IOException {
+        byte[] tail = new byte[TAIL];
+        Arrays.fill(tail, filledWith);
+        try (DiskFile file = new RealDisk().openOrCreate(directory.resolve("00000000000000000000.log"))) {
+            file.write(SIZE - TAIL, ByteBuffer.wrap(tail));
+            assertThat(file.size()).isEqualTo(SIZE);
+            return new TornTailDetector(file, SIZE - TAIL, SIZE, 5).isTornWrite();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.rowlock.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.FileRegion;
+import io.netty.channel.MessageSizeEstimator;
+
+/** Counts regions of files towards what is still to be written, which Netty by itself does not. */
+final class PendingBytesEstimator implements MessageSizeEstimator, MessageSizeEstimator.Handle {
+    static final PendingBytesEstimator INSTANCE = new PendingBytesEstimator();
+
+    private PendingBytesEstimator() {}
+
+    @Override
+    public Handle newHandle() {
+        return this;
+    }
+
+    @Override
+    public int size(Object message) {
+        if (message instanceof ByteBuf bytes) {
+            return bytes.readableBytes();
+        }
+        return message instanceof FileRegion region ? (int) Math.min(Integer.MAX_VALUE, region.count()) : 0;
+    }
+}

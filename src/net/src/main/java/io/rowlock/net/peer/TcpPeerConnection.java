@@ -1,0 +1,214 @@
+package io.rowlock.net.peer;
+
+import static java.lang.System.Logger.Level.DEBUG;
+import static java.lang.System.Logger.Level.WARNING;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.rowlock.net.ConnectionResources;
+import io.rowlock.net.EventLoopScheduler;
+import io.rowlock.net.FrameException;
+import io.rowlock.net.FrameReader;
+import io.rowlock.net.FrameWriter;
+import io.rowlock.net.ReceiveBuffer;
+import io.rowlock.net.SocketReceiver;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.MalformedMessageException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to another node over TCP. Whatever it sends that is not the answer that is due (another's, one too long, one
+ * that cannot be read, one that nobody asked for) closes the connection, because nothing behind it can be trusted. Confined
+ * to its event loop but for the methods of {@link PeerConnection}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the channel tells by its events how writes and closing went
+final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements PeerConnection {
+    private static final System.Logger LOG = System.getLogger(TcpPeerConnection.class.getName());
+
+    private final Channel channel;
+    private final ConnectionResources shared;
+    private final String clientId;
+    private final String peer;
+    private final Scheduler scheduler;
+    private final SocketReceiver receiver;
+    private final ArrayDeque<InFlightRequest> inFlight = new ArrayDeque<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable PeerUnreachableException reason;
+    private int nextCorrelationId;
+    private boolean inactive;
+
+    /** @param peer what messages call the other node */
+    TcpPeerConnection(Channel channel, ConnectionResources shared, String clientId, String peer) {
+        this.channel = channel;
+        this.shared = shared;
+        this.clientId = clientId;
+        this.peer = peer;
+        this.scheduler = new EventLoopScheduler(channel.eventLoop());
+        this.receiver = new SocketReceiver(channel, shared, scheduler, this::readResponses, this::reject);
+    }
+
+    @Override
+    public CompletionStage<ApiMessage> send(ApiKey api, short version, ApiMessage request, Duration limit) {
+        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        try {
+            channel.eventLoop().execute(() -> start(api, version, request, limit, answer));
+        } catch (RejectedExecutionException loopIsGone) {
+            answer.completeExceptionally(unreachable("the connection to " + peer + " ended with its event loop"));
+        }
+        return answer;
+    }
+
+    private void start(
+            ApiKey api, short version, ApiMessage request, Duration limit, CompletableFuture<ApiMessage> answer) {
+        ChannelHandlerContext ctx = context;
+        // A channel that is closed and has not said so yet takes no more bytes either, which is not for lack of
+        // answers.
+        if (inactive || reason != null || ctx == null || !channel.isActive()) {
+            answer.completeExceptionally(reason());
+            return;
+        }
+        if (inFlight.size() >= shared.limits().inFlightRequestsMax() || !channel.isWritable()) {
+            answer.completeExceptionally(new RejectedExecutionException(
+                    peer + " has " + inFlight.size() + " requests to answer: no more are sent until it does"));
+            return;
+        }
+        InFlightRequest sent = new InFlightRequest(api, version, request, nextCorrelationId++, clientId, answer);
+        try {
+            FrameWriter.write(ctx, sent, shared.allocator());
+        } catch (RuntimeException e) {
+            // Nothing of it was written, so the connection stays as good as it was.
+            answer.completeExceptionally(e);
+            return;
+        }
+        inFlight.add(sent);
+        sent.setTimeoutTimer(scheduler.schedule(
+                limit,
+                () -> closeWith(peer + " did not answer " + sent + " within " + limit.toMillis() + " ms", null)));
+        ctx.flush();
+    }
+
+    @Override
+    public Executor loop() {
+        return channel.eventLoop();
+    }
+
+    @Override
+    public CompletionStage<Void> closed() {
+        return closed.minimalCompletionStage();
+    }
+
+    @Override
+    public void close() {
+        channel.close();
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+        receiver.attach();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        receiver.reader().received((ByteBuf) message);
+        readResponses();
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        receiver.reader().trim();
+        readResponses();
+    }
+
+    private void readResponses() {
+        try {
+            FrameReader reader = receiver.reader();
+            while (!inactive && reason == null) {
+                ByteBuf frame = reader.next();
+                ReceiveBuffer source = reader.current();
+                if (frame == null || source == null) {
+                    break;
+                }
+                try {
+                    readResponse(frame);
+                } finally {
+                    frame.release();
+                    reader.reclaim(source);
+                }
+            }
+        } catch (FrameException | MalformedMessageException | IndexOutOfBoundsException e) {
+            reject(String.valueOf(e.getMessage()));
+        }
+        if (!inactive) {
+            receiver.setReading(reason == null);
+        }
+    }
+
+    /** What the caller keeps of the frame are its records, which are counted by nobody: it asked for so many bytes. */
+    private void readResponse(ByteBuf frame) {
+        InFlightRequest first = inFlight.peek();
+        if (first == null) {
+            throw new MalformedMessageException(
+                    "an answer of " + frame.readableBytes() + " bytes that nobody asked for");
+        }
+        ApiMessage answer = first.read(frame);
+        inFlight.poll();
+        first.succeed(answer);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (!(cause instanceof IOException)) {
+            shared.log().log(WARNING, () -> "closing the connection to " + peer + " after a failure", cause);
+        }
+        closeWith("the connection to " + peer + " was lost: " + cause.getMessage(), cause);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        inactive = true;
+        receiver.close();
+        PeerUnreachableException why = reason();
+        LOG.log(DEBUG, why::getMessage);
+        for (InFlightRequest each = inFlight.poll(); each != null; each = inFlight.poll()) {
+            each.fail(why);
+        }
+        closed.complete(null);
+        ctx.fireChannelInactive();
+    }
+
+    private void reject(String what) {
+        if (reason == null) {
+            shared.log().log(WARNING, () -> "closing the connection to " + peer + ": " + what);
+        }
+        closeWith("the connection to " + peer + " was closed: " + what, null);
+    }
+
+    /** What waits fails once the channel says that it is closed. */
+    private void closeWith(String why, @Nullable Throwable cause) {
+        if (reason == null) {
+            reason = new PeerUnreachableException(why, false, cause);
+        }
+        channel.close();
+    }
+
+    private PeerUnreachableException reason() {
+        return reason == null ? unreachable("the connection to " + peer + " is closed") : reason;
+    }
+
+    private static PeerUnreachableException unreachable(String message) {
+        return new PeerUnreachableException(message, false, null);
+    }
+}

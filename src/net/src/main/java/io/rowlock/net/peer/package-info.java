@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.net.peer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.rowlock.net.server;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.rowlock.net;
-
-/** A socket. */
-class TcpConnectionTest extends ConnectionContract {
-
-    TcpConnectionTest() {
-        super(false);
-    }
-}

@@ -1,0 +1,9 @@
+package io.rowlock.net.peer;
+
+/** A socket. */
+class TcpConnectionTest extends ConnectionContract {
+
+    TcpConnectionTest() {
+        super(false);
+    }
+}

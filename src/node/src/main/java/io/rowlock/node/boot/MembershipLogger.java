@@ -1,0 +1,60 @@
+package io.rowlock.node.boot;
+
+import io.quarkus.runtime.Quarkus;
+import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.RegistrationResult;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the log how the membership fares, and ends the node when another process has its id. */
+final class MembershipLogger implements Membership.Listener {
+
+    private static final System.Logger LOG = System.getLogger(MembershipLogger.class.getName());
+
+    private final int nodeId;
+
+    MembershipLogger(int nodeId) {
+        this.nodeId = nodeId;
+    }
+
+    @Override
+    public void onLeaseExpired(@Nullable Throwable lastFailure) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The lease of node " + nodeId + " ran out because PostgreSQL did not confirm it; the node goes on with"
+                        + " what needs no change of metadata"
+                        + (lastFailure == null ? "" : " (" + lastFailure.getMessage() + ")"));
+    }
+
+    @Override
+    public void onLeaseRestored(Duration outage) {
+        LOG.log(
+                System.Logger.Level.INFO,
+                "The lease of node " + nodeId + " is confirmed again, " + outage.toMillis() + " ms after it ran out");
+    }
+
+    @Override
+    public void onFenced(long brokerEpoch) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The other nodes took node " + nodeId + " for dead (broker epoch " + brokerEpoch
+                        + "), or PostgreSQL does not know it any more: it registers anew");
+    }
+
+    @Override
+    public void onRejoined(RegistrationResult.Registered registered, Duration absence) {
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Node " + nodeId + " is a member again (broker epoch " + registered.brokerEpoch() + "), "
+                        + absence.toMillis() + " ms after it heard that it was not");
+    }
+
+    @Override
+    public void onReplaced() {
+        LOG.log(
+                System.Logger.Level.ERROR,
+                "Another process took over node id " + nodeId + ": this one stops. Give every node its own"
+                        + " rowlock.node-id.");
+        Quarkus.asyncExit(ExitCode.NODE_ID.code());
+    }
+}

@@ -1,0 +1,104 @@
+package io.rowlock.node.config;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads values, and says what to write where it cannot. */
+final class ValueParser {
+
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
+
+    private static final Pattern BYTES = Pattern.compile("(\\d{1,12})(?:([KMGT])I?)?B?");
+
+    private ValueParser() {}
+
+    static int wholeNumber(String key, String value, int min, int max) {
+        try {
+            int number = Integer.parseInt(value.strip());
+            if (number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // Falls through to the same answer as a number out of range.
+        }
+        throw invalid(key, value, "a whole number from " + min + " to " + max);
+    }
+
+    /** Returns null unless the value is a number with a unit. */
+    static @Nullable Duration parseDuration(String value) {
+        Matcher matcher = DURATION.matcher(value.strip().toLowerCase(Locale.ROOT));
+        if (!matcher.matches()) {
+            return null;
+        }
+        long amount = Long.parseLong(matcher.group(1));
+        return switch (matcher.group(2)) {
+            case "ms" -> Duration.ofMillis(amount);
+            case "s" -> Duration.ofSeconds(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            case "h" -> Duration.ofHours(amount);
+            default -> Duration.ofDays(amount);
+        };
+    }
+
+    static Duration duration(String key, String value, Duration min, Duration max) {
+        Duration duration = parseDuration(value);
+        if (duration != null && duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
+            return duration;
+        }
+        throw invalid(
+                key, value, "a time such as 6s or 1500ms, from " + min.toSeconds() + "s to " + max.toSeconds() + "s");
+    }
+
+    /** Returns null unless the value is a size. G, GB, Gi and GiB all mean 2^30 bytes, as G does in Quarkus. */
+    static @Nullable Long parseBytes(String value) {
+        Matcher matcher = BYTES.matcher(value.strip().toUpperCase(Locale.ROOT));
+        if (!matcher.matches()) {
+            return null;
+        }
+        long amount = Long.parseLong(matcher.group(1));
+        int shift = matcher.group(2) == null ? 0 : 10 * " KMGT".indexOf(matcher.group(2));
+        return amount <= (Long.MAX_VALUE >> shift) ? amount << shift : null;
+    }
+
+    static long bytes(String key, String value) {
+        Long bytes = parseBytes(value);
+        if (bytes == null) {
+            throw invalid(key, value, "a number of bytes such as 1G, 512M or 0");
+        }
+        return bytes;
+    }
+
+    static <E extends Enum<E>> E oneOf(String key, String value, Class<E> type) {
+        for (E constant : type.getEnumConstants()) {
+            if (constant.name().equalsIgnoreCase(value.strip())) {
+                return constant;
+            }
+        }
+        String names = Arrays.stream(type.getEnumConstants())
+                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", "));
+        throw invalid(key, value, "one of " + names);
+    }
+
+    static InvalidConfigException invalid(String key, String value, String instead) {
+        return new InvalidConfigException(key + " is '" + visible(value) + "': write " + instead + ".");
+    }
+
+    /** Replaces characters that are invisible or resemble ASCII punctuation by their code, as in {@code <U+00A0>}. */
+    static String visible(String text) {
+        StringBuilder shown = new StringBuilder();
+        text.codePoints().forEach(c -> {
+            if ((c >= ' ' && c <= '~') || Character.isLetterOrDigit(c)) {
+                shown.appendCodePoint(c);
+            } else {
+                shown.append(String.format(Locale.ROOT, "<U+%04X>", c));
+            }
+        });
+        return shown.toString();
+    }
+}

@@ -1,0 +1,122 @@
+package io.rowlock.node.metadata;
+
+import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.node.database.Failover;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.WorkerPool;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.jdbc.PgConnection;
+
+/**
+ * Tells a node's copy of the metadata at once of every change that anybody commits, by {@code LISTEN} on a connection and a thread of its own.
+ * Nothing rests on it but time: while it does not listen, the copy polls as if there were no announcements. Thread-safe.
+ */
+public final class ChangeNotifications implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(ChangeNotifications.class.getName());
+
+    /** After so long without a word the connection has to show that it lives: one that was cut somewhere says nothing either. */
+    private static final int IDLE_CHECK_MILLIS = 10_000;
+
+    private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+
+    private final DataSource source;
+    private final Failover failover;
+    private final Runnable onFailover = this::reconnect;
+    private final Scheduler scheduler;
+    private final MetadataCache metadata;
+    private final WorkerPool thread = new WorkerPool(
+            "metadata-announcements", 1, thrown -> LOG.log(System.Logger.Level.ERROR, "Listening failed", thrown));
+
+    // Guarded by this.
+    private @Nullable Connection listening;
+    private boolean closed;
+
+    /** @param source of connections that end when they are closed: one that listens is of no use to others */
+    public ChangeNotifications(DataSource source, Failover failover, Scheduler scheduler, MetadataCache metadata) {
+        this.source = source;
+        this.failover = failover;
+        this.scheduler = scheduler;
+        this.metadata = metadata;
+    }
+
+    /** Begins to listen, and does so anew whenever the connection is lost. Call once; does not block. */
+    public synchronized void start() {
+        if (!closed) {
+            thread.execute(this::listen);
+        }
+    }
+
+    private void listen() {
+        failover.addListener(onFailover);
+        try (Connection connection = source.getConnection()) {
+            PgConnection driver = connection.unwrap(PgConnection.class);
+            if (adopt(driver)) {
+                receive(driver);
+            }
+        } catch (SQLException e) {
+            // If PostgreSQL is away, the polls say so.
+            LOG.log(System.Logger.Level.DEBUG, "Hears no announcements of changes: {0}", e.getMessage());
+        } finally {
+            failover.removeListener(onFailover);
+            metadata.setNotificationsActive(false);
+            scheduler.schedule(RECONNECT_DELAY, this::start);
+        }
+    }
+
+    private synchronized boolean adopt(Connection connection) {
+        listening = connection;
+        return !closed;
+    }
+
+    private void receive(PgConnection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("LISTEN rowlock_change");
+        }
+        metadata.setNotificationsActive(true);
+        while (true) {
+            if (connection.getNotifications(IDLE_CHECK_MILLIS).length > 0) {
+                metadata.refresh();
+            } else if (isReadOnly(connection)) {
+                failover.serverIsReadOnly();
+                return;
+            }
+        }
+    }
+
+    /** A former primary sends no notifications and no error. If it does not respond at all, the socket timeout ends the query. */
+    private static boolean isReadOnly(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
+            return row.next() && row.getString(1).equals("on");
+        }
+    }
+
+    private synchronized void reconnect() {
+        try {
+            if (listening != null) {
+                listening.abort(Runnable::run);
+            }
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot close the LISTEN connection after a failover", e);
+        }
+    }
+
+    /** Ends connection and thread; waits for a connection that is just being made. */
+    @Override
+    public void close() throws SQLException, InterruptedException {
+        synchronized (this) {
+            closed = true;
+            if (listening != null) {
+                listening.abort(Runnable::run);
+            }
+        }
+        thread.close();
+    }
+}

@@ -1,0 +1,174 @@
+package io.rowlock.node.metadata;
+
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.rules.RestoreRules;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.store.WritePriority;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds PostgreSQL against what this node has seen of it, and notes what it sees. A server that was put back has ended all
+ * connections: so a look before a transaction is as good as one in it. Blocks; thread-safe.
+ */
+final class RollbackGuard {
+
+    private static final UUID NO_CHANGE = new UUID(0, 0);
+
+    /** One row, found by primary keys alone: this is what each poll asks. */
+    private static final String CHECK = """
+            SELECT
+                c.cluster_id, c.history_id, c.metadata_version,
+                (SELECT change_id FROM rowlock.change WHERE version = c.metadata_version),
+                (SELECT change_id FROM rowlock.change WHERE version = ?),
+                given.history_id = c.history_id
+                    OR EXISTS (SELECT 1 FROM rowlock.former_history AS f WHERE f.history_id = given.history_id)
+            FROM rowlock.cluster AS c, (SELECT ?::uuid AS history_id) AS given
+            """;
+
+    private static final System.Logger LOG = System.getLogger(RollbackGuard.class.getName());
+
+    private final DataSource dataSource;
+    private final LastSeenMetadata lastSeen;
+
+    RollbackGuard(DataSource dataSource, LastSeenMetadata witness) {
+        this.dataSource = dataSource;
+        this.lastSeen = witness;
+    }
+
+    /** Does what an older state would answer wrongly, and notes what came of it before anybody acts on it. */
+    <T> T guard(Callable<T> transaction) throws Exception {
+        if (lastSeen == LastSeenMetadata.NONE) {
+            return transaction.call();
+        }
+        check();
+        T result = transaction.call();
+        check();
+        return result;
+    }
+
+    /**
+     * As {@link #guard}, where nobody acts on what came of it before the next poll, which notes that. For a registration, whose lease
+     * runs already while a slow disk is written to.
+     */
+    <T> T guardBefore(Callable<T> transaction) throws Exception {
+        if (lastSeen != LastSeenMetadata.NONE) {
+            check();
+        }
+        return transaction.call();
+    }
+
+    /** What changed, see {@link ChangeReader}; one statement as long as nothing did. */
+    MetadataDelta changesSince(long version) throws SQLException {
+        if (lastSeen != LastSeenMetadata.NONE) {
+            TimelinePosition seen = lastSeen.latest();
+            TimelinePosition current = check();
+            if (version > 0 && version == current.version() && current.equals(seen)) {
+                return new MetadataDelta(version, false, current.clusterId(), List.of(), List.of(), Set.of());
+            }
+        }
+        try (Connection connection = dataSource.getConnection()) {
+            MetadataDelta delta = ChangeReader.since(connection, version);
+            if (lastSeen != LastSeenMetadata.NONE) {
+                remember(readCheck(new Sql(connection), lastSeen.latest()).current());
+            }
+            return delta;
+        }
+    }
+
+    /** Begins a new history if PostgreSQL does not have what was seen, or follows the one that others began, and notes what it shows. */
+    private TimelinePosition check() throws SQLException {
+        TimelinePosition seen = lastSeen.latest();
+        RollbackCheck standing;
+        try (Connection connection = dataSource.getConnection()) {
+            standing = readCheck(new Sql(connection), seen);
+        }
+        requireSameCluster(seen, standing.current());
+        if (seen != null && !standing.isSameTimeline(seen)) {
+            standing = Transaction.run(dataSource, connection -> reconcile(new Sql(connection), seen));
+        }
+        remember(standing.current());
+        return standing.current();
+    }
+
+    /** Throws {@link MetadataUnavailableException} if the database was replaced by that of another cluster. */
+    void requireSameCluster(Connection connection) {
+        TimelinePosition seen = lastSeen.latest();
+        if (seen != null) {
+            requireSameCluster(seen, readCheck(new Sql(connection), seen).current());
+        }
+    }
+
+    private static void requireSameCluster(@Nullable TimelinePosition seen, TimelinePosition current) {
+        if (seen != null && !seen.clusterId().equals(current.clusterId())) {
+            throw new MetadataUnavailableException(
+                    "PostgreSQL holds cluster " + current.clusterId() + ", but this node belongs to cluster "
+                            + seen.clusterId() + ": " + DatabaseContents.REMEDIES,
+                    new IllegalStateException("another cluster"));
+        }
+    }
+
+    private RollbackCheck reconcile(Sql sql, TimelinePosition seen) {
+        ClusterLock.acquire(sql, WritePriority.ELECTION);
+        RollbackCheck before = readCheck(sql, seen);
+        List<String> nameTaken = ClusterLock.transact(
+                sql, WritePriority.ELECTION, tx -> RestoreRules.reconcile(tx, seen, before, lastSeen));
+        if (!before.continues(seen)) {
+            String stateOf = sql.single(
+                    "SELECT coalesce(state_of::text, 'an unknown time') FROM rowlock.former_history WHERE history_id = ?",
+                    row -> row.getString(1),
+                    before.current().timeline());
+            logRestore(seen, before.current(), stateOf, nameTaken);
+        }
+        return readCheck(sql, seen);
+    }
+
+    private static void logRestore(
+            TimelinePosition seen, TimelinePosition current, String stateOf, List<String> nameTaken) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "PostgreSQL is older than before: it came back with version " + current.version()
+                        + " of the metadata, of " + stateOf + ", and this node has seen version "
+                        + seen.version()
+                        + ". No partition has a leader until all of its replicas have said what they have (see"
+                        + " rowlock.v_recovering). Records are not lost. What groups committed since that time may be:"
+                        + " their members then consume some records again.");
+        if (!nameTaken.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "These topics are not in PostgreSQL any more, and others have their names: " + nameTaken
+                            + ". Their directories stay on the nodes.");
+        }
+    }
+
+    private void remember(TimelinePosition mark) {
+        if (!mark.equals(lastSeen.latest())) {
+            lastSeen.advanceTo(mark);
+        }
+    }
+
+    private static RollbackCheck readCheck(Sql sql, @Nullable TimelinePosition seen) {
+        return sql.single(
+                CHECK,
+                row -> {
+                    UUID change = row.getObject(4, UUID.class);
+                    TimelinePosition current = new TimelinePosition(
+                            row.getString(1),
+                            row.getObject(2, UUID.class),
+                            row.getLong(3),
+                            change == null ? NO_CHANGE : change);
+                    return new RollbackCheck(current, row.getObject(5, UUID.class), row.getBoolean(6));
+                },
+                seen == null ? 0L : seen.version(),
+                seen == null ? NO_CHANGE : seen.timeline());
+    }
+}
