@@ -6,7 +6,7 @@ import io.rowlock.client.internal.metadata.OffsetLookup;
 public final class StartOffset {
 
     /** How {@link #value} is meant. */
-    enum Kind {
+    public enum Kind {
         OFFSET,
         /** As ListOffsets takes them: milliseconds, or {@link OffsetLookup#EARLIEST} and {@link OffsetLookup#LATEST}. */
         TIMESTAMP,
