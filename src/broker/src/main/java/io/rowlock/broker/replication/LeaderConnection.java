@@ -23,7 +23,6 @@ final class LeaderConnection {
     private final Executor tasks;
     private final Runnable connected;
     private final Runnable lost;
-    private final Backoff backoff;
     private @Nullable PeerConnection open;
     private boolean connecting;
     private boolean closed;
@@ -43,7 +42,6 @@ final class LeaderConnection {
         this.tasks = tasks;
         this.connected = connected;
         this.lost = lost;
-        this.backoff = new Backoff(world.limits().backoff(), world.random());
     }
 
     @Nullable
@@ -128,7 +126,7 @@ final class LeaderConnection {
     private void connectLater() {
         context.scheduler()
                 .schedule(
-                        backoff.after(failures),
+                        context.backoff(failures),
                         () -> tasks.execute(() -> {
                             if (closed) {
                                 connecting = false;

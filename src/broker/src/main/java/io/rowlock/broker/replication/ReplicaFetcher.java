@@ -69,7 +69,6 @@ final class ReplicaFetcher {
 
     private final int leader;
     private final FetcherContext context;
-    private final Backoff backoff;
     private final SerialExecutor tasks = new SerialExecutor(this::failed);
     private final FetcherSession session;
     private final LeaderConnection connection;
@@ -89,7 +88,6 @@ final class ReplicaFetcher {
     ReplicaFetcher(int leader, FetcherContext world) {
         this.leader = leader;
         this.context = world;
-        this.backoff = new Backoff(world.limits().backoff(), world.random());
         this.session = new FetcherSession(world.limits());
         this.connection = new LeaderConnection(leader, world, tasks, this::onConnected, this::onDisconnected);
         this.pausedUntilNanos = world.clock().monotonicNanos();
@@ -247,7 +245,7 @@ final class ReplicaFetcher {
         }
         context.scheduler()
                 .schedule(
-                        backoff.after(each.failures),
+                        context.backoff(each.failures),
                         () -> tasks.execute(() -> {
                             if (isCurrent(each)) {
                                 requestPosition(each);
@@ -343,7 +341,7 @@ final class ReplicaFetcher {
                 "Node {0} refuses to be followed: {1}; it is asked again",
                 leader,
                 error);
-        pausedUntilNanos = now() + backoff.after(rejections).toNanos();
+        pausedUntilNanos = now() + context.backoff(rejections).toNanos();
         context.refreshMetadata().run();
     }
 

@@ -2,6 +2,7 @@ package io.rowlock.client.internal;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.TimedOutException;
+import io.rowlock.ports.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -47,7 +47,7 @@ public final class SlotManager {
     private final List<GroupShard> shards;
     private final int nodeId;
     private final SlotSelector selector;
-    private final Backoff backoff = new Backoff();
+
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
@@ -58,6 +58,7 @@ public final class SlotManager {
     private long heldBrokerEpoch;
     private boolean acquiredOnce;
     private long acquiredAtNanos;
+    private int acquireRetries;
     private boolean takenOnce;
     private long takenAtNanos;
     private boolean busy;
@@ -206,9 +207,9 @@ public final class SlotManager {
         boolean again =
                 acquiredOnce && clock.monotonicNanos() - acquiredAtNanos < SlotStoreClient.RECOVERY_PERIOD.toNanos();
         if (again) {
-            client.schedule(backoff.next(), () -> acquire(nodes));
+            client.schedule(SlotStoreClient.BACKOFF.pause(++acquireRetries), () -> acquire(nodes));
         } else {
-            backoff.reset();
+            acquireRetries = 0;
             acquire(nodes);
         }
     }
@@ -223,7 +224,7 @@ public final class SlotManager {
                 finishStep();
             } else {
                 client.recordFailure(failure);
-                client.schedule(backoff.next(), () -> acquire(nodes));
+                client.schedule(SlotStoreClient.BACKOFF.pause(++acquireRetries), () -> acquire(nodes));
             }
         });
     }

@@ -3,6 +3,7 @@ package io.rowlock.broker.group.slot;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.effects.Guarded;
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
@@ -22,8 +23,10 @@ final class SlotStoreClient {
 
     private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
 
+    /** The pauses between attempts to acquire slots. */
+    static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
     /** A failure so soon after a success says that the store does not work yet. */
-    static final Duration RECOVERY_PERIOD = Backoff.MAX.multipliedBy(2);
+    static final Duration RECOVERY_PERIOD = BACKOFF.max().multipliedBy(2);
 
     private final OwnerExecutor owner;
     private final Scheduler scheduler;

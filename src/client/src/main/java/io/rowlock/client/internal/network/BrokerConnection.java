@@ -2,10 +2,10 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
-import io.rowlock.client.internal.Backoff;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.Backoff;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;

@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.Subscription;
-import io.rowlock.client.internal.Backoff;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.TopicCatalog;
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.Set;
