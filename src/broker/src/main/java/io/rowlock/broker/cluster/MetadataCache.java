@@ -18,12 +18,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A node's copy of the cluster's metadata: polls the store, sooner when it is hinted at, and publishes one image after
- * the other, in the order of their versions. Thread-safe, never blocks; at most one question to the store is under way.
+ * This node's copy of the cluster metadata. It polls the store, at once after a notification, and publishes images in
+ * version order. At most one poll is in flight. Thread-safe and non-blocking.
  */
 public final class MetadataCache {
 
-    /** Hears of every change after it was published; calls come one at a time, in order, and must not block. */
+    /** Receives each change after it is published. Calls come one at a time and in order, and must not block. */
     @FunctionalInterface
     public interface Listener {
         void onChange(MetadataImage previous, MetadataImage next, MetadataDelta delta);
@@ -31,7 +31,7 @@ public final class MetadataCache {
 
     private static final System.Logger LOG = System.getLogger(MetadataCache.class.getName());
 
-    /** While every change is announced, a poll is only for an announcement that was lost: so many intervals lie between two. */
+    /** Multiplies the poll interval while notifications work, because a poll then only covers a lost one. */
     static final int POLL_BACKOFF_WHILE_NOTIFIED = 20;
 
     private final MetadataStore store;
@@ -40,48 +40,48 @@ public final class MetadataCache {
     private final OutageLogger outage;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final NavigableMap<Long, CompletableFuture<Void>> waiters = new ConcurrentSkipListMap<>();
-    /** Polls wanted since the one under way began, and itself: only whoever raises it from 0 asks the store. */
+    /** Counts the poll in flight and those requested since. The caller that raises it from 0 queries the store. */
     private final AtomicInteger pendingPolls = new AtomicInteger();
 
-    /** Held while listeners are told, so that one that comes meanwhile misses nothing and hears nothing twice. */
+    /** Held while listeners run, so that a new listener receives each change exactly once. */
     private final Object publishLock = new Object();
 
     private volatile MetadataImage image = MetadataImage.EMPTY;
-    /** Of the image that all listeners have heard of: behind {@link #image}, which they may look at, while they are told. */
+    /** The last version that all listeners have received. It is behind {@link #image} while they run. */
     private volatile long publishedVersion = MetadataImage.EMPTY.version();
 
     private volatile boolean notificationsActive;
     private volatile boolean failing;
     private volatile boolean closed;
 
-    /** Counts the timers for the next poll, of which only the latest does anything. */
+    /** Identifies the latest poll timer. Earlier timers do nothing. */
     private final AtomicInteger timerGeneration = new AtomicInteger();
 
-    /** @param pollInterval between two questions when nothing hints at a change */
+    /** @param pollInterval the time between polls while notifications are inactive */
     public MetadataCache(MetadataStore store, Clock clock, Scheduler scheduler, Duration pollInterval) {
         this.store = store;
         this.scheduler = scheduler;
         this.pollInterval = pollInterval;
-        this.outage = new OutageLogger(clock, LOG, "The metadata store");
+        this.outage = new OutageLogger(clock, LOG, "Reading the metadata store");
     }
 
-    /** Begins to follow. Call once, after the first listeners were added; the first image comes with the first answer. */
+    /** Starts polling. Call once, after adding the first listeners. */
     public void start() {
         store.onChangeHint(this::poll);
         tick();
     }
 
-    /** Stops following; the last image stays. */
+    /** Stops polling. The last image stays available. */
     public void close() {
         closed = true;
     }
 
-    /** The newest image; {@link MetadataImage#EMPTY} before the first answer. */
+    /** The newest image; {@link MetadataImage#EMPTY} before the first response. */
     public MetadataImage image() {
         return image;
     }
 
-    /** Has {@code listener} told what is known already, as a change from nothing, and then of every change. */
+    /** Passes the current image to {@code listener} as a change from the empty image, and then every later change. */
     public void addListener(Listener listener) {
         synchronized (publishLock) {
             listeners.add(listener);
@@ -93,15 +93,15 @@ public final class MetadataCache {
     }
 
     /**
-     * Completes when {@link #image()} has at least {@code version} and the listeners have heard of it; never fails, so the
-     * caller sets its own limit of time. Asks the store at once if the version is not there yet.
+     * Completes when {@link #image()} has at least {@code version} and all listeners have received it. Polls at once if
+     * necessary. It never fails, so the caller needs its own timeout.
      */
     public CompletionStage<Void> awaitVersion(long version) {
         if (publishedVersion >= version) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> waiter = waiters.computeIfAbsent(version, v -> new CompletableFuture<>());
-        // Told between the look and the entry: nobody else would complete it before the next change.
+        // The version may have been published before the waiter was added.
         if (publishedVersion >= version) {
             completeWaiters();
         } else {
@@ -110,18 +110,18 @@ public final class MetadataCache {
         return waiter;
     }
 
-    /** Asks the store for changes now and not at the next tick; called often while a question is under way, once more after it. */
+    /** Polls now. Any number of calls during a poll cause one more poll after it. */
     public void refresh() {
         poll();
     }
 
     /**
-     * Says whether from now on somebody calls {@link #refresh} for every change, whoever makes it; polls are rare then. Asks the store at
-     * once if that is news, for what nobody announced. After {@link #start}, and by one thread at a time.
+     * Sets whether {@link #refresh} is called for every change by any node, which allows rare polls. A switch polls at
+     * once, for changes that were missed. Call after {@link #start}, from one thread at a time.
      */
-    public void setNotificationsActive(boolean all) {
-        if (notificationsActive != all) {
-            notificationsActive = all;
+    public void setNotificationsActive(boolean active) {
+        if (notificationsActive != active) {
+            notificationsActive = active;
             tick();
         }
     }
@@ -134,17 +134,17 @@ public final class MetadataCache {
     }
 
     private void setTimer() {
-        int mine = timerGeneration.incrementAndGet();
+        int generation = timerGeneration.incrementAndGet();
         Duration period =
                 notificationsActive && !failing ? pollInterval.multipliedBy(POLL_BACKOFF_WHILE_NOTIFIED) : pollInterval;
         scheduler.scheduleAligned(period, () -> {
-            if (mine == timerGeneration.get()) {
+            if (generation == timerGeneration.get()) {
                 tick();
             }
         });
     }
 
-    /** Asks now, or once more after the question under way, whose answer may be older than what was hinted at. */
+    /** Polls now, or after the poll in flight, whose response may predate the notified change. */
     private void poll() {
         if (pendingPolls.getAndIncrement() == 0) {
             fetchChanges();
@@ -156,17 +156,17 @@ public final class MetadataCache {
             return;
         }
         int covered = pendingPolls.get();
-        // What an answer cannot be applied for counts as a failure, too: else nobody would ask again.
+        // A delta that cannot be applied counts as a failure too, so that polling continues.
         StoreCalls.call(() -> store.changesSince(image.version()))
                 .thenAccept(this::accept)
                 .whenComplete((accepted, failure) -> {
                     failing = failure != null;
                     if (failure != null) {
                         outage.failed(failure);
-                        // Whoever asked meanwhile waits for the next tick: an outage must not become a busy loop.
+                        // Pending polls wait for the next tick, so that an outage causes no busy loop.
                         pendingPolls.set(0);
                         if (notificationsActive) {
-                            // What was announced is not announced again.
+                            // The notification is not repeated, so return to the short interval.
                             setTimer();
                         }
                         return;
@@ -177,18 +177,18 @@ public final class MetadataCache {
                 });
     }
 
-    private void accept(MetadataDelta answer) {
+    private void accept(MetadataDelta response) {
         MetadataImage previous = image;
-        if (answer.version() < previous.version()) {
-            outage.failed(new IllegalStateException("it shows version " + answer.version()
-                    + ", which is older than version " + previous.version() + " seen before"));
+        if (response.version() < previous.version()) {
+            outage.failed(new IllegalStateException("the store returned version " + response.version()
+                    + ", but this node has already seen version " + previous.version()));
             return;
         }
         outage.succeeded();
-        if (answer.version() == previous.version() && answer.isEmpty()) {
+        if (response.version() == previous.version() && response.isEmpty()) {
             return;
         }
-        MetadataDelta delta = answer.withWholeTopics(previous);
+        MetadataDelta delta = response.withWholeTopics(previous);
         MetadataImage next = previous.apply(delta);
         synchronized (publishLock) {
             image = next;
@@ -205,8 +205,7 @@ public final class MetadataCache {
         try {
             listener.onChange(previous, next, delta);
         } catch (RuntimeException | Error e) {
-            // An error too, such as a library that does not load: the node would follow nothing any more, and not say
-            // so.
+            // Includes errors, such as a library that fails to load, which would otherwise end polling silently.
             LOG.log(System.Logger.Level.ERROR, "A listener failed on metadata version " + next.version(), e);
         }
     }
@@ -214,7 +213,7 @@ public final class MetadataCache {
     private void completeWaiters() {
         Map.Entry<Long, CompletableFuture<Void>> first = waiters.firstEntry();
         while (first != null && first.getKey() <= publishedVersion) {
-            // Taken out before it is completed: a waiter that enters later finds by itself that all is told.
+            // Remove it first. A waiter that is added later checks the published version itself.
             waiters.remove(first.getKey(), first.getValue());
             first.getValue().complete(null);
             first = waiters.firstEntry();

@@ -30,7 +30,7 @@ enum PlantedBug {
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
             SeededCluster.class,
             2,
-            new Change("cluster.rules.RegistrationRules", "!node.mayLackOf(partition.topicId())", "true")),
+            new Change("cluster.rules.RegistrationRules", "!node.mayLackRecordsOf(partition.topicId())", "true")),
     TRUNCATION_TO_THE_HIGH_WATERMARK(
             SeededReplicas.class,
             229,

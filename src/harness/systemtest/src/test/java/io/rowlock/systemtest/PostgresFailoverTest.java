@@ -48,7 +48,7 @@ class PostgresFailoverTest {
             String after = Clients.topic(node, "after", 1, Map.of());
             Clients.fill(node, List.of(new TopicPartition(after, 0)), 10);
             assertThat(Clients.readAll(node, List.of(partition), Map.of())).hasSize(20);
-            assertThat(node.output()).doesNotContain("older than before");
+            assertThat(node.output()).doesNotContain("restored to an older state");
         }
     }
 

@@ -168,7 +168,7 @@ class RestoredPostgresTest {
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(cluster.processes().nodes())
                         .extracting(node -> node.standardOutput() + node.standardError())
-                        .anyMatch(output -> output.contains("PostgreSQL is older than before")));
+                        .anyMatch(output -> output.contains("PostgreSQL was restored to an older state: ")));
         Wait.until(
                 "no partition recovers",
                 () -> cluster.query("SELECT 1 FROM rowlock.v_recovering").isEmpty());

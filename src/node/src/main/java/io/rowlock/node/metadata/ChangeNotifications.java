@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.jdbc.PgConnection;
 
 /**
- * Tells a node's copy of the metadata at once of every change that anybody commits, by {@code LISTEN} on a connection and a thread of its own.
- * Nothing rests on it but time: while it does not listen, the copy polls as if there were no announcements. Thread-safe.
+ * Prompts the {@link MetadataCache} to poll after each committed change, with {@code LISTEN} on a dedicated connection
+ * and thread. This only lowers latency: without the connection, the cache polls at its short interval. Thread-safe.
  */
 public final class ChangeNotifications implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(ChangeNotifications.class.getName());
 
-    /** After so long without a word the connection has to show that it lives: one that was cut somewhere says nothing either. */
+    /** An idle connection is tested after this time, because a broken one is silent too. */
     private static final int IDLE_CHECK_MILLIS = 10_000;
 
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
@@ -32,13 +32,15 @@ public final class ChangeNotifications implements AutoCloseable {
     private final Scheduler scheduler;
     private final MetadataCache metadata;
     private final WorkerPool thread = new WorkerPool(
-            "metadata-announcements", 1, thrown -> LOG.log(System.Logger.Level.ERROR, "Listening failed", thrown));
+            "metadata-announcements",
+            1,
+            thrown -> LOG.log(System.Logger.Level.ERROR, "The listener for metadata notifications failed", thrown));
 
     // Guarded by this.
     private @Nullable Connection listening;
     private boolean closed;
 
-    /** @param source of connections that end when they are closed: one that listens is of no use to others */
+    /** @param source an unpooled data source, because a listening connection cannot be reused */
     public ChangeNotifications(DataSource source, Failover failover, Scheduler scheduler, MetadataCache metadata) {
         this.source = source;
         this.failover = failover;
@@ -46,7 +48,7 @@ public final class ChangeNotifications implements AutoCloseable {
         this.metadata = metadata;
     }
 
-    /** Begins to listen, and does so anew whenever the connection is lost. Call once; does not block. */
+    /** Starts to listen, and reconnects whenever the connection is lost. Call once; does not block. */
     public synchronized void start() {
         if (!closed) {
             thread.execute(this::listen);
@@ -61,8 +63,8 @@ public final class ChangeNotifications implements AutoCloseable {
                 receive(driver);
             }
         } catch (SQLException e) {
-            // If PostgreSQL is away, the polls say so.
-            LOG.log(System.Logger.Level.DEBUG, "Hears no announcements of changes: {0}", e.getMessage());
+            // The polls log an outage of PostgreSQL.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot listen for metadata notifications: {0}", e.getMessage());
         } finally {
             failover.removeListener(onFailover);
             metadata.setNotificationsActive(false);
@@ -108,7 +110,7 @@ public final class ChangeNotifications implements AutoCloseable {
         }
     }
 
-    /** Ends connection and thread; waits for a connection that is just being made. */
+    /** Closes the connection and ends the thread. Waits for a connection attempt in progress. */
     @Override
     public void close() throws SQLException, InterruptedException {
         synchronized (this) {

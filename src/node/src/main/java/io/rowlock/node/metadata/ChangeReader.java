@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what changed: one cheap statement when nothing did, and otherwise one consistent snapshot. */
+/** Reads a metadata delta from one consistent snapshot. Takes one cheap statement if nothing changed. */
 final class ChangeReader {
 
     private static final String CHANGES = """
@@ -25,15 +25,15 @@ final class ChangeReader {
     private static final class Changes {
         private final Set<Integer> nodes = new HashSet<>();
         private final Set<UUID> topics = new HashSet<>();
-        /** One may exist again: who repeats a creation whose outcome is not known does so by the same id. */
+        /** A deleted topic may exist again, because a retried creation uses the same id. */
         private final Set<UUID> deleted = new HashSet<>();
 
         private final Set<UUID> partitionTopics = new HashSet<>();
-        /** Partitions of more topics changed than are listed. */
+        /** Partitions changed in too many topics to list. */
         private boolean manyPartitions;
 
         private boolean brokerConfigs;
-        /** So much changed that it is not listed: only the deletions are. */
+        /** Too many topics changed to list. Only deletions are listed. */
         private boolean everything;
     }
 
@@ -81,7 +81,7 @@ final class ChangeReader {
                 changes.brokerConfigs ? ConfigRows.brokerConfigs(sql) : null);
     }
 
-    /** Of topics that are not read as a whole: of new ones, too, all partitions are newer. */
+    /** The changed partitions of the topics that are not read in full. */
     private static Map<UUID, List<PartitionInfo>> partitions(Sql sql, long since, Changes changes) {
         changes.partitionTopics.removeAll(changes.topics);
         changes.partitionTopics.removeAll(changes.deleted);
@@ -91,7 +91,7 @@ final class ChangeReader {
         return partitions;
     }
 
-    /** Null where they are not all known, so that everything must be read. */
+    /** Returns null if some versions are no longer retained, so that everything must be read. */
     private static @Nullable Changes changes(Sql sql, long since, long version) {
         if (since <= 0 || since > version || version - since > ClusterLock.VERSIONS_RETAINED) {
             return null;

@@ -26,7 +26,7 @@ public record ClusterRebuild(MetadataImage image, List<TimelinePosition> positio
         implements LastSeenMetadata {
 
     /**
-     * An upper bound of the producer ids that one metadata version uses up. A version allocates at most one block. A new history
+     * An upper bound of the producer ids that one metadata version uses up. A version allocates at most one block. A new timeline
      * skips {@link RollbackCheck#PRODUCER_IDS_MARGIN} ids, and {@link RollbackCheck#MARGIN} versions with them.
      */
     private static final long PRODUCER_IDS_PER_VERSION = 2 * RollbackCheck.PRODUCER_IDS_MARGIN / RollbackCheck.MARGIN;
@@ -48,14 +48,14 @@ public record ClusterRebuild(MetadataImage image, List<TimelinePosition> positio
         });
     }
 
-    /** Whether a rebuild or a restore has ended the history of one of these marks. */
-    public static boolean hasEnded(Connection connection, List<TimelinePosition> marks) throws SQLException {
+    /** Whether a rebuild or a restore has ended the timeline of one of these positions. */
+    public static boolean hasEnded(Connection connection, List<TimelinePosition> positions) throws SQLException {
         try {
             return new Sql(connection)
                     .single(
                             "SELECT EXISTS (SELECT 1 FROM rowlock.former_history WHERE history_id = ANY (?))",
                             row -> row.getBoolean(1),
-                            Sql.column("uuid", marks, TimelinePosition::timeline));
+                            Sql.column("uuid", positions, TimelinePosition::timeline));
         } catch (Sql.Failure e) {
             throw e.checked();
         }
@@ -80,8 +80,8 @@ public record ClusterRebuild(MetadataImage image, List<TimelinePosition> positio
         RollbackCheck empty =
                 new RollbackCheck(new TimelinePosition(clusterId, seen.timeline(), 0, NO_ID), null, false);
         ClusterLock.transact(sql, WritePriority.ELECTION, tx -> RestoreRules.startTimeline(tx, seen, empty, this));
-        for (TimelinePosition mark : positions) {
-            sql.update(END_TIMELINE, mark.timeline(), mark.version());
+        for (TimelinePosition position : positions) {
+            sql.update(END_TIMELINE, position.timeline(), position.version());
         }
         for (int node : lostNodes) {
             sql.update("SELECT rowlock.go_on_without(?)", node);
@@ -98,7 +98,7 @@ public record ClusterRebuild(MetadataImage image, List<TimelinePosition> positio
     }
 
     @Override
-    public void advanceTo(TimelinePosition mark) {
+    public void advanceTo(TimelinePosition position) {
         throw new UnsupportedOperationException("a rebuild does not write to data directories");
     }
 }

@@ -21,7 +21,7 @@ public record DatabaseContents(
     /** Exists only while a rebuild is incomplete. */
     public static final String REBUILD_TABLE = "rowlock.rebuild_directory";
 
-    /** The safe cures for a database that lacks the cluster of a data directory. None of them deletes records. */
+    /** The safe remedies for a database that lacks the cluster of a data directory. None of them deletes records. */
     public static final String REMEDIES =
             "check quarkus.datasource.jdbc.url, restore the database from a backup, or stop"
                     + " the nodes and rebuild it from their data directories (start with 'rebuild --dry-run').";

@@ -41,7 +41,7 @@ final class ImageRows {
                 .toList();
     }
 
-    /** Of a row that begins with the node's id, broker epoch, directory id, rack and state. */
+    /** Maps a row that begins with the node's id, broker epoch, directory id, rack and state. */
     static NodeInfo node(ResultSet row, Map<String, Endpoint> endpoints) throws SQLException {
         return new NodeInfo(
                 row.getInt(1),

@@ -52,7 +52,7 @@ final class Leases {
         sql.update(GRANT, nodeId, brokerEpoch, micros(ttl));
     }
 
-    /** The leases lapse now, and cannot be renewed. */
+    /** The leases expire now, and cannot be renewed. */
     static void end(Sql sql, Collection<Integer> nodeIds) {
         sql.update(END, Sql.column("int4", nodeIds));
     }

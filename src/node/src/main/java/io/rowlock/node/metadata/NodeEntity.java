@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
 public class NodeEntity extends PanacheEntityBase {
 
-    /** Where others reach one listener. */
+    /** The advertised address of one listener. */
     @Embeddable
     public record Address(String host, int port, String protocol) {}
 

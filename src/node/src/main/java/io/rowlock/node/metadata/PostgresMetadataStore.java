@@ -34,11 +34,11 @@ import java.util.function.Supplier;
 import org.hibernate.Session;
 
 /**
- * The cluster's metadata in PostgreSQL. Leases have a thread and a connection of their own, so that no slow query can
- * make one lapse. Hints come from the changes of this node alone; of other nodes' {@link ChangeNotifications} tells.
+ * The metadata store in PostgreSQL. Lease renewals have their own thread and connection, so that no slow query can
+ * expire a lease. Change hints cover only this node's commits; {@link ChangeNotifications} covers those of other nodes.
  *
- * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, and so one connection. The other threads stay free for
- * elections and for reading changes. {@link ClusterLock} orders the two priorities across nodes.
+ * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, and so one connection. The other threads stay free
+ * for elections and for reading changes. {@link ClusterLock} orders the two priorities across nodes.
  */
 @Singleton
 public class PostgresMetadataStore extends StateMachineStore {
@@ -83,9 +83,9 @@ public class PostgresMetadataStore extends StateMachineStore {
         this.rollbackGuard = new RollbackGuard(dataSource, LastSeenMetadata.NONE);
     }
 
-    /** From now on PostgreSQL is held against what {@code witness} has seen; to be called before anything is asked. */
-    public void detectRollbacks(LastSeenMetadata witness) {
-        rollbackGuard = new RollbackGuard(dataSource, witness);
+    /** Compares PostgreSQL with {@code lastSeen} from now on, to detect a restore. Call before any other method. */
+    public void detectRollbacks(LastSeenMetadata lastSeen) {
+        rollbackGuard = new RollbackGuard(dataSource, lastSeen);
     }
 
     @Override
@@ -159,7 +159,7 @@ public class PostgresMetadataStore extends StateMachineStore {
         });
     }
 
-    /** Tells how PostgreSQL does for metadata and for the lease. */
+    /** Reports the metrics of the store's threads and connection pools. */
     public void read(MetricSink sink) {
         threads.read(sink);
         bulkThread.read(sink);
@@ -219,7 +219,7 @@ public class PostgresMetadataStore extends StateMachineStore {
         hints.add(hint);
     }
 
-    /** After a commit: a hint too many costs one cheap question. */
+    /** Runs the change hints after a commit. A needless hint costs one cheap query. */
     private <T> T notifyChange(T result) {
         hints.forEach(Runnable::run);
         return result;

@@ -214,7 +214,7 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
 
     @Override
     public void write(TimelineStarted change) {
-        change.ended().forEach(mark -> sql.update(END_TIMELINE, mark.timeline(), mark.version()));
+        change.ended().forEach(position -> sql.update(END_TIMELINE, position.timeline(), position.version()));
         sql.update(
                 "UPDATE rowlock.cluster SET history_id = gen_random_uuid(), places_known_until = ?",
                 change.assignmentsKnownUntil());

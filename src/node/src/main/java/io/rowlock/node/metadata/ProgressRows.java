@@ -6,15 +6,15 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
-/** How far partitions have come, for those who look. */
+/** Writes the leaders' offset reports to {@code rowlock.partition_progress}, for the SQL views. */
 final class ProgressRows {
 
-    /** Each further attempt needs another topic to be deleted between the statement's beginning and its end. */
+    /** Each retry needs another topic to be deleted while the statement runs. */
     private static final int ATTEMPTS = 5;
 
     private static final String FOREIGN_KEY_VIOLATION = "23503";
 
-    /** In order, so that two of these cannot wait for each other. */
+    /** Writes in key order, so that two reports cannot deadlock. */
     private static final String REPORT = """
             INSERT INTO rowlock.partition_progress AS kept (
                 topic_id, partition_index, leader_epoch, log_start_offset, high_watermark, reported_at)
@@ -46,7 +46,10 @@ final class ProgressRows {
         void write() throws SQLException;
     }
 
-    /** Run again after a partition went under it, the statement does not see that partition any more. */
+    /**
+     * Retries a statement that failed because a topic was deleted concurrently. The retry no longer sees its
+     * partitions.
+     */
     static void retryOnDeletedTopic(Report report) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {

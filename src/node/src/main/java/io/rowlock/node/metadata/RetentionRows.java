@@ -7,10 +7,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 
-/** What partitions hold and keep, for those who look. */
+/** Writes the leaders' retention reports to {@code rowlock.partition_retention}, for the SQL views. */
 final class RetentionRows {
 
-    /** In order, so that two of these cannot wait for each other. */
+    /** Writes in key order, so that two reports cannot deadlock. */
     private static final String REPORT = """
             INSERT INTO rowlock.partition_retention AS kept (
                 topic_id, partition_index, leader_epoch, log_start_offset, segments, bytes, oldest_offset, oldest_bytes,

@@ -17,14 +17,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds PostgreSQL against what this node has seen of it, and notes what it sees. A server that was put back has ended all
- * connections: so a look before a transaction is as good as one in it. Blocks; thread-safe.
+ * Detects that PostgreSQL was restored to an older state, by comparing it with the position that this node has seen. A
+ * restore ends all connections, so a check before a transaction is as good as one inside it. Thread-safe and blocking.
  */
 final class RollbackGuard {
 
     private static final UUID NO_CHANGE = new UUID(0, 0);
 
-    /** One row, found by primary keys alone: this is what each poll asks. */
+    /** Every poll runs this, so it uses only primary key lookups. */
     private static final String CHECK = """
             SELECT
                 c.cluster_id, c.history_id, c.metadata_version,
@@ -40,12 +40,14 @@ final class RollbackGuard {
     private final DataSource dataSource;
     private final LastSeenMetadata lastSeen;
 
-    RollbackGuard(DataSource dataSource, LastSeenMetadata witness) {
+    RollbackGuard(DataSource dataSource, LastSeenMetadata lastSeen) {
         this.dataSource = dataSource;
-        this.lastSeen = witness;
+        this.lastSeen = lastSeen;
     }
 
-    /** Does what an older state would answer wrongly, and notes what came of it before anybody acts on it. */
+    /**
+     * Checks for a restore, runs the transaction, and persists the new position before the caller acts on the result.
+     */
     <T> T guard(Callable<T> transaction) throws Exception {
         if (lastSeen == LastSeenMetadata.NONE) {
             return transaction.call();
@@ -57,8 +59,8 @@ final class RollbackGuard {
     }
 
     /**
-     * As {@link #guard}, where nobody acts on what came of it before the next poll, which notes that. For a registration, whose lease
-     * runs already while a slow disk is written to.
+     * Like {@link #guard}, but leaves it to the next poll to persist the position. A registration uses this, because
+     * its lease is already running and must not wait for a slow disk.
      */
     <T> T guardBefore(Callable<T> transaction) throws Exception {
         if (lastSeen != LastSeenMetadata.NONE) {
@@ -67,7 +69,7 @@ final class RollbackGuard {
         return transaction.call();
     }
 
-    /** What changed, see {@link ChangeReader}; one statement as long as nothing did. */
+    /** Reads a delta with {@link ChangeReader}. Takes one statement if nothing changed. */
     MetadataDelta changesSince(long version) throws SQLException {
         if (lastSeen != LastSeenMetadata.NONE) {
             TimelinePosition seen = lastSeen.latest();
@@ -85,19 +87,22 @@ final class RollbackGuard {
         }
     }
 
-    /** Begins a new history if PostgreSQL does not have what was seen, or follows the one that others began, and notes what it shows. */
+    /**
+     * Starts a new timeline if PostgreSQL lacks the seen position, or joins one that another node started. Persists the
+     * result.
+     */
     private TimelinePosition check() throws SQLException {
         TimelinePosition seen = lastSeen.latest();
-        RollbackCheck standing;
+        RollbackCheck check;
         try (Connection connection = dataSource.getConnection()) {
-            standing = readCheck(new Sql(connection), seen);
+            check = readCheck(new Sql(connection), seen);
         }
-        requireSameCluster(seen, standing.current());
-        if (seen != null && !standing.isSameTimeline(seen)) {
-            standing = Transaction.run(dataSource, connection -> reconcile(new Sql(connection), seen));
+        requireSameCluster(seen, check.current());
+        if (seen != null && !check.isSameTimeline(seen)) {
+            check = Transaction.run(dataSource, connection -> reconcile(new Sql(connection), seen));
         }
-        remember(standing.current());
-        return standing.current();
+        remember(check.current());
+        return check.current();
     }
 
     /** Throws {@link MetadataUnavailableException} if the database was replaced by that of another cluster. */
@@ -136,23 +141,22 @@ final class RollbackGuard {
             TimelinePosition seen, TimelinePosition current, String stateOf, List<String> nameTaken) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "PostgreSQL is older than before: it came back with version " + current.version()
-                        + " of the metadata, of " + stateOf + ", and this node has seen version "
-                        + seen.version()
-                        + ". No partition has a leader until all of its replicas have said what they have (see"
-                        + " rowlock.v_recovering). Records are not lost. What groups committed since that time may be:"
-                        + " their members then consume some records again.");
+                "PostgreSQL was restored to an older state: it has metadata version " + current.version() + " from "
+                        + stateOf + ", but this node has seen version " + seen.version()
+                        + ". Each partition has no leader until all of its replicas have reported their logs (see"
+                        + " rowlock.v_recovering). No records are lost. Offsets committed since that time may be lost,"
+                        + " so consumers may read some records again.");
         if (!nameTaken.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "These topics are not in PostgreSQL any more, and others have their names: " + nameTaken
+                    "Cannot restore these topics, because other topics now have their names: " + nameTaken
                             + ". Their directories stay on the nodes.");
         }
     }
 
-    private void remember(TimelinePosition mark) {
-        if (!mark.equals(lastSeen.latest())) {
-            lastSeen.advanceTo(mark);
+    private void remember(TimelinePosition position) {
+        if (!position.equals(lastSeen.latest())) {
+            lastSeen.advanceTo(position);
         }
     }
 

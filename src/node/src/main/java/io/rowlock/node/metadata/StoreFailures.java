@@ -8,28 +8,27 @@ import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a database that is away, whose answer can be asked for again, from a defect. */
+/** Classifies SQL failures as retriable outages or as bugs. */
 final class StoreFailures {
 
     /** Classes of SQL states: connection, authentication, resources, operator intervention, system error. */
     private static final Set<String> UNAVAILABLE_CLASSES = Set.of("08", "28", "53", "57", "58");
 
-    /** The pool lost its patience while the driver tried to connect, and the driver says no more than that it did not expect this. */
+    /**
+     * The driver's state for an unexpected error. It occurs when the pool's timeout interrupts a connection attempt.
+     */
     private static final String INTERRUPTED = "99999";
 
-    /** A primary that became a standby refuses to write, or an operator revoked a privilege. */
+    /** A former primary is now a read-only standby, or an operator has revoked a privilege. */
     private static final Set<String> UNAVAILABLE_STATES = Set.of("25006", "42501", INTERRUPTED);
 
-    /** Rolled back for certain: the server's limit on a statement's time, or on its wait for a lock, was reached. */
+    /** The transaction was rolled back by a statement timeout or a lock timeout. */
     private static final Set<String> TIMED_OUT = Set.of("57014", "55P03");
 
-    /**
-     * Rolled back for certain: because of another transaction (serialization failure, deadlock), or because this process stood
-     * still in the middle of it for so long that the server ended the session.
-     */
+    /** The transaction was rolled back by a serialization failure, a deadlock or the idle-in-transaction timeout. */
     private static final Set<String> ROLLED_BACK = Set.of("40001", "40P01", "25P03");
 
-    /** A connection that broke since it was last used: closed by the server, by the server's end, or after a failover. */
+    /** The connection broke since its last use, because the server closed it, stopped or failed over. */
     private static final Set<String> BROKEN = Set.of("08003", "08006", "57P01", "57P02", "25006");
 
     /** The table, the schema or the database does not exist. */
@@ -44,8 +43,8 @@ final class StoreFailures {
     }
 
     /**
-     * Whether a pooled connection was found broken, as all of them are after a restart of the server: another one, or a
-     * new one, may serve. Not so after a timeout, which the next one would only wait for again.
+     * Whether a pooled connection was broken, as all are after a server restart, so that another one may work. False
+     * for a socket timeout, which a retry would only repeat.
      */
     static boolean isBrokenConnection(Throwable failure) {
         SQLException cause = sqlCause(failure);
@@ -55,7 +54,7 @@ final class StoreFailures {
                 && !isSocketTimeout(cause);
     }
 
-    /** Whether the server did not answer in time on a connection that there was. */
+    /** Whether the server did not respond in time on an established connection. */
     static boolean isSocketTimeout(Throwable failure) {
         SQLException cause = sqlCause(failure);
         return cause != null && cause.getCause() instanceof SocketTimeoutException;
@@ -70,11 +69,12 @@ final class StoreFailures {
     static RuntimeException translate(Throwable failure) {
         SQLException cause = sqlCause(failure);
         if (cause != null && cause.getSQLState() != null && TIMED_OUT.contains(cause.getSQLState())) {
-            return new StatementTimedOutException("PostgreSQL gave up: " + cause.getMessage(), failure);
+            return new StatementTimedOutException("PostgreSQL timed out: " + cause.getMessage(), failure);
         }
         if (cause != null && (isUnavailable(cause.getSQLState()) || isRolledBack(failure))) {
-            String what = INTERRUPTED.equals(cause.getSQLState()) ? "no connection in time" : cause.getMessage();
-            return new MetadataUnavailableException("PostgreSQL is away: " + what, failure);
+            String reason =
+                    INTERRUPTED.equals(cause.getSQLState()) ? "the connection attempt timed out" : cause.getMessage();
+            return new MetadataUnavailableException("PostgreSQL is unavailable: " + reason, failure);
         }
         if (cause != null && NO_SCHEMA.contains(cause.getSQLState())) {
             return new MetadataUnavailableException(
@@ -84,7 +84,8 @@ final class StoreFailures {
         }
         if (cause == null && failure instanceof QuarkusTransactionException) {
             // The transaction manager could not say how the commit ended.
-            return new MetadataUnavailableException("PostgreSQL did not confirm: " + failure.getMessage(), failure);
+            return new MetadataUnavailableException(
+                    "PostgreSQL did not confirm the commit: " + failure.getMessage(), failure);
         }
         return failure instanceof RuntimeException runtime ? runtime : new IllegalStateException(failure);
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A few threads that wait for the database so that nobody else has to. */
+/** A small thread pool that runs blocking database transactions, with retries, for non-blocking callers. */
 public final class StoreThreads implements AutoCloseable {
 
     private final ThreadPoolExecutor executor;
@@ -27,14 +27,14 @@ public final class StoreThreads implements AutoCloseable {
     private final LongAdder failures = new LongAdder();
 
     /**
-     * @param queued how many transactions may wait for a thread before further ones are refused
-     * @param attempts how often a transaction is tried: more often than there are connections that can be broken
-     * @param silent called when no answer came in time, as from a machine that is gone: others that wait in the pool would take as
-     *     long again
+     * @param queued the number of transactions that may wait for a thread. Further ones are rejected
+     * @param attempts the attempts per transaction. Must exceed the number of pooled connections, which may all be
+     *     broken
+     * @param onSocketTimeout should drop the idle connections, which would each time out too if the server is gone
      */
-    public StoreThreads(String name, int threads, int queued, int attempts, Runnable silent) {
+    public StoreThreads(String name, int threads, int queued, int attempts, Runnable onSocketTimeout) {
         this.attempts = attempts;
-        this.onSocketTimeout = silent;
+        this.onSocketTimeout = onSocketTimeout;
         this.name = name;
         executor = new ThreadPoolExecutor(
                 threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queued), task -> {
@@ -46,38 +46,37 @@ public final class StoreThreads implements AutoCloseable {
     }
 
     /**
-     * Runs a transaction that is safe to repeat: again where the database rolled it back for another one's sake, or the
-     * connection proved to be broken. Translates its failure.
+     * Runs an idempotent transaction. Retries it after a rollback or a broken connection, and translates its failure.
      */
     public <T> CompletionStage<T> call(Callable<T> transaction) {
         return run(() -> callWithRetry(transaction, true));
     }
 
-    /** Runs a transaction that, repeated after a lost answer, would answer otherwise: only what was rolled back is. */
+    /** Runs a transaction whose result would differ if it were repeated. Retries it only after a rollback. */
     public <T> CompletionStage<T> callOnce(Callable<T> transaction) {
         return run(() -> callWithRetry(transaction, false));
     }
 
     private <T> CompletionStage<T> run(Callable<T> transaction) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletableFuture<T> result = new CompletableFuture<>();
         try {
             executor.execute(() -> {
                 long begun = clock.monotonicNanos();
                 try {
-                    T result = transaction.call();
+                    T value = transaction.call();
                     times.add(clock.monotonicNanos() - begun);
-                    answer.complete(result);
+                    result.complete(value);
                 } catch (Throwable failure) {
                     times.add(clock.monotonicNanos() - begun);
                     failures.increment();
-                    answer.completeExceptionally(StoreFailures.translate(failure));
+                    result.completeExceptionally(StoreFailures.translate(failure));
                 }
             });
         } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(
-                    new MetadataUnavailableException("Too many questions wait for PostgreSQL already", e));
+            result.completeExceptionally(
+                    new MetadataUnavailableException("Too many queries are waiting for PostgreSQL", e));
         }
-        return answer;
+        return result;
     }
 
     private <T> T callWithRetry(Callable<T> transaction, boolean repeatable) throws Exception {
@@ -96,7 +95,7 @@ public final class StoreThreads implements AutoCloseable {
         }
     }
 
-    /** Tells how long the transactions took, and how many failed. */
+    /** Reports the durations and failures of the transactions. */
     public void read(MetricSink sink) {
         sink.histogram(NodeMetrics.SQL_TIMES, times, name);
         sink.value(NodeMetrics.SQL_ERRORS, failures.sum(), name);

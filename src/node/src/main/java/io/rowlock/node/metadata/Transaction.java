@@ -4,22 +4,22 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Several statements that are committed together, or not at all. */
+/** Runs JDBC statements in one transaction. */
 public final class Transaction {
 
-    /** What is done in a transaction. */
+    /** The statements of a transaction. */
     public interface Work<T> {
 
-        /** @param connection not in auto-commit mode; to be left open, and neither committed nor rolled back */
+        /** @param connection not in auto-commit mode. Do not close, commit or roll back */
         T on(Connection connection) throws SQLException;
     }
 
     private Transaction() {}
 
     /**
-     * Does {@code work} and commits it; whatever it throws, nothing of it stays. Blocks.
+     * Runs {@code work} and commits, or rolls back if it throws anything. Blocks.
      *
-     * @param pool puts a connection that comes back into auto-commit mode again: which commits what is still under way on it
+     * @param pool resets a returned connection to auto-commit mode, which would commit an open transaction
      */
     public static <T> T run(DataSource pool, Work<T> work) throws SQLException {
         try (Connection connection = pool.getConnection()) {
@@ -42,7 +42,7 @@ public final class Transaction {
         try {
             connection.rollback();
         } catch (SQLException e) {
-            // A broken connection: the server rolls back by itself, and what broke it is what the caller hears.
+            // The connection is broken, so the server rolls back. The caller receives the original failure.
             cause.addSuppressed(e);
         }
     }

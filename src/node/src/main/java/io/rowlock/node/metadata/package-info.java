@@ -1,10 +1,9 @@
 /**
- * The {@link io.rowlock.broker.cluster.store.MetadataStore} and {@link io.rowlock.broker.cluster.store.LeadershipStore} in PostgreSQL: Panache for nodes, plain
- * SQL for the rest.
+ * The metadata store in PostgreSQL. It maps nodes with Panache, and everything else with plain SQL.
  *
- * <p>Order of locks: the advisory locks of {@link io.rowlock.node.metadata.ClusterLock} and the row of {@code rowlock.cluster} first; then leases, nodes, partitions. A lease renewal takes its own row
- * only, and so does a testimony, before it is decided whether to depose; who is about to depose passes over leases that are being
- * renewed.
+ * <p>Locks are taken in this order: the advisory locks of {@link io.rowlock.node.metadata.ClusterLock}, the row of
+ * {@code rowlock.cluster}, leases, nodes, partitions. A lease renewal or a peer report locks only its own row. Fencing
+ * skips leases that are being renewed.
  */
 @NullMarked
 package io.rowlock.node.metadata;

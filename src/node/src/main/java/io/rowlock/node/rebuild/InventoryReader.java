@@ -75,8 +75,8 @@ public final class InventoryReader {
         try {
             String directoryId = directoryId();
             DirectoryOwner owner = DirectoryOwner.read(disk, root);
-            LastSeenMetadataFile history = LastSeenMetadataFile.open(disk, root);
-            TimelinePosition seen = history.latest();
+            LastSeenMetadataFile seenFile = LastSeenMetadataFile.open(disk, root);
+            TimelinePosition seen = seenFile.latest();
             String clusterId = seen != null ? seen.clusterId() : owner != null ? owner.clusterId() : null;
             MetadataImage snapshot = snapshot(clusterId);
             return new Inventory(
@@ -84,9 +84,9 @@ public final class InventoryReader {
                     directoryId,
                     snapshot == null ? clusterId : snapshot.clusterId(),
                     seen,
-                    history.nodes(),
+                    seenFile.nodes(),
                     snapshot,
-                    snapshot != null && history.wasSnapshotMaintained(),
+                    snapshot != null && seenFile.wasSnapshotMaintained(),
                     replicas(),
                     List.copyOf(unreadable));
         } catch (IOException e) {

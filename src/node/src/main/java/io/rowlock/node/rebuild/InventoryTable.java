@@ -109,7 +109,7 @@ final class InventoryTable {
                     nodeId,
                     directoryId,
                     json.getString("clusterId", null),
-                    json.containsKey("history") ? mark(json) : null,
+                    json.containsKey("history") ? position(json) : null,
                     Set.copyOf(json.getJsonArray("knownNodes").getValuesAs(JsonNumber::intValue)),
                     snapshot == null ? null : MetadataSnapshot.decode(snapshot),
                     json.getBoolean("snapshotMaintained"),
@@ -118,7 +118,7 @@ final class InventoryTable {
         }
     }
 
-    private static TimelinePosition mark(JsonObject json) {
+    private static TimelinePosition position(JsonObject json) {
         return new TimelinePosition(
                 json.getString("clusterId"),
                 UUID.fromString(json.getString("history")),

@@ -51,7 +51,7 @@ class StoreFailuresTest {
             connecting.interrupt();
             assertThat(StoreFailures.translate(refused.join()))
                     .isInstanceOf(MetadataUnavailableException.class)
-                    .hasMessage("PostgreSQL is away: no connection in time");
+                    .hasMessage("PostgreSQL is unavailable: the connection attempt timed out");
             connecting.join();
         }
     }

@@ -19,21 +19,23 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * This node's part in electing leaders, which every node has: looks for nodes whose leases have run out, and testifies against
- * those that refuse connections, or are not heard. Thread-safe, never blocks; each kind of question to the store is under way once at most, for
- * testimonies once per node.
+ * Detects failed nodes and has the store fence them, which elects new leaders. Every node runs one.
+ *
+ * <p>It polls for expired leases, and reports peers that refuse connections. {@link IsolatedLeaderDetector} covers
+ * leaders that are alive but unreachable, and {@link SelfFencingCheck} covers this node itself. At most one lease check
+ * is in flight. Thread-safe and non-blocking.
  */
 public final class FailureDetector implements PeerObserver {
 
     private static final System.Logger LOG = System.getLogger(FailureDetector.class.getName());
-    /** Between two looks, and up to half as much again. */
+    /** The time between lease checks, before up to 50% of jitter. */
     static final Duration INTERVAL = Duration.ofMillis(400);
 
     private static final int JITTER_PERCENT = 50;
-    /** Between two testimonies against the same registration. */
+    /** The minimum time between reports about the same registration. */
     static final Duration REPORT_INTERVAL = Duration.ofMillis(250);
 
-    /** When this node last testified, and against which registration. */
+    /** The registration that this node last reported, and when. */
     private record LastReport(long brokerEpoch, long atNanos) {}
 
     private final Membership membership;
@@ -46,18 +48,18 @@ public final class FailureDetector implements PeerObserver {
     private final IsolatedLeaderDetector isolatedLeaders;
     private final AtomicBoolean checking = new AtomicBoolean();
     private final LongAdder fencedCount = new LongAdder();
-    /** The broker epochs under which this node reached others. */
+    /** The broker epoch of each peer when this node last connected to it. */
     private final Map<Integer, Long> connectedEpochs = new ConcurrentHashMap<>();
 
     /** Guarded by this. */
     private final Map<Integer, LastReport> lastReports = new HashMap<>();
 
-    /** @param silentPeers begins and ends with this */
+    /** @param isolatedLeaders is started and closed with this detector */
     public FailureDetector(
             Membership membership,
             LeadershipStore store,
             Supplier<MetadataImage> image,
-            IsolatedLeaderDetector silentPeers,
+            IsolatedLeaderDetector isolatedLeaders,
             Clock clock,
             Scheduler scheduler,
             RandomSource random) {
@@ -66,25 +68,25 @@ public final class FailureDetector implements PeerObserver {
         this.image = image;
         this.clock = clock;
         this.leaseChecks = new JitteredTask(() -> INTERVAL, JITTER_PERCENT, this::maybeCheckLeases, scheduler, random);
-        this.outage = new OutageLogger(clock, LOG, "Looking for nodes whose leases ran out");
+        this.outage = new OutageLogger(clock, LOG, "The check for expired leases");
         this.selfFencing = new SelfFencingCheck(membership, image, clock);
-        this.isolatedLeaders = silentPeers;
+        this.isolatedLeaders = isolatedLeaders;
     }
 
-    /** Begins to look. Call once. */
+    /** Starts the checks. Call once. */
     public void start() {
         leaseChecks.start();
         isolatedLeaders.start();
     }
 
-    /** Deposes nobody any more. */
+    /** Stops the checks and reports. */
     public void close() {
         leaseChecks.close();
         isolatedLeaders.close();
     }
 
     private void maybeCheckLeases() {
-        // A node that is alone asks nothing; one that may be to blame itself blames nobody.
+        // Without a steady lease of its own, this node cannot tell a failed peer from an outage of the store.
         if (hasPeers() && membership.isSteady() && checking.compareAndSet(false, true)) {
             checkLeases();
         }
@@ -101,24 +103,24 @@ public final class FailureDetector implements PeerObserver {
 
     private void checkLeases() {
         StoreCalls.call(() -> store.fenceExpiredNodes(membership.nodeId(), membership.brokerEpoch()))
-                .whenComplete((deposed, failure) -> {
+                .whenComplete((fenced, failure) -> {
                     checking.set(false);
                     if (failure != null) {
                         outage.failed(failure);
                     } else {
                         outage.succeeded();
-                        onFenced(deposed);
+                        onFenced(fenced);
                     }
                 });
     }
 
-    private void onFenced(Set<Integer> deposed) {
-        if (!deposed.isEmpty()) {
-            fencedCount.add(deposed.size());
+    private void onFenced(Set<Integer> fenced) {
+        if (!fenced.isEmpty()) {
+            fencedCount.add(fenced.size());
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Deposed nodes {0}, whose leases ran out: others in sync lead what they led",
-                    deposed);
+                    "Fenced nodes {0} because their leases expired. Their leaderships moved to other in-sync replicas.",
+                    fenced);
         }
     }
 
@@ -131,9 +133,9 @@ public final class FailureDetector implements PeerObserver {
     }
 
     /**
-     * Testifies, if this node had reached that registration before: one that starts is registered before it listens, and one
-     * that nobody here can reach at all may be reached by its clients. Of one that stops by plan a refusal is expected: it has
-     * handed over before it ceased to listen.
+     * Reports the refusal if this node has connected to that registration before. A starting node registers before it
+     * listens, and a node that was never reachable from here may still serve its clients. A node in controlled shutdown
+     * is expected to refuse connections, and has already moved its leaderships.
      */
     @Override
     public void onConnectionRefused(int nodeId) {
@@ -154,7 +156,7 @@ public final class FailureDetector implements PeerObserver {
 
     @Override
     public void onResponse(int nodeId) {
-        isolatedLeaders.heard(nodeId);
+        isolatedLeaders.onResponse(nodeId);
     }
 
     @Override
@@ -172,27 +174,27 @@ public final class FailureDetector implements PeerObserver {
         selfFencing.onMembershipResponse(nodeId, member);
     }
 
-    /** Whether others may have taken this node's place while it alone cannot reach the store. */
+    /** Whether this node may have been fenced while it alone cannot reach the store. */
     public boolean mayBeFenced() {
         return selfFencing.mayBeFenced();
     }
 
-    /** Whether the store or another node has said that this one was deposed, and it could not register anew yet. */
+    /** Whether the store or a peer has confirmed that this node is fenced, and it has not registered again yet. */
     public boolean isKnownFenced() {
         return selfFencing.isKnownFenced();
     }
 
-    /** Whether clients that reach this node are to turn to others, which may have taken its place. */
+    /** Whether clients should be disconnected, so that they find the nodes that may have taken over. */
     public boolean shouldDisconnectClients() {
         return selfFencing.shouldDisconnectClients();
     }
 
-    /** How many nodes this one has deposed. */
+    /** The number of nodes that this node has fenced. */
     public long fencedNodeCount() {
         return fencedCount.sum();
     }
 
-    /** Notes the testimony if it is to be given. */
+    /** Returns whether a report is due, and records it if so. */
     private synchronized boolean isDue(int nodeId, LastReport next) {
         LastReport last = lastReports.get(nodeId);
         boolean due = last == null
@@ -206,18 +208,18 @@ public final class FailureDetector implements PeerObserver {
 
     private void reportRefusal(int nodeId, long brokerEpoch) {
         store.reportConnectionRefused(membership.nodeId(), membership.brokerEpoch(), nodeId, brokerEpoch)
-                .whenComplete((deposed, failure) -> {
+                .whenComplete((fenced, failure) -> {
                     if (failure != null) {
                         LOG.log(
                                 System.Logger.Level.DEBUG,
-                                "Could not testify that node {0} refuses connections: {1}",
+                                "Could not report that node {0} refuses connections: {1}",
                                 nodeId,
                                 failure.getMessage());
-                    } else if (deposed) {
+                    } else if (fenced) {
                         fencedCount.increment();
                         LOG.log(
                                 System.Logger.Level.WARNING,
-                                "Node {0} refuses connections and is deposed: others in sync lead what it led",
+                                "Fenced node {0} because it refuses connections. Its leaderships moved to other in-sync replicas.",
                                 nodeId);
                     }
                 });

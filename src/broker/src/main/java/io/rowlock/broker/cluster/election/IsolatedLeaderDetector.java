@@ -22,25 +22,28 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which leaders this node does not hear any more although they keep their leases, so that those who are cut off together can
- * go on without them ({@link LeadershipStore#reportUnresponsive}). Thread-safe, never blocks.
+ * Reports leaders that do not respond to this follower but are not fenced, so that the followers can continue without
+ * them. See {@link LeadershipStore#reportUnresponsive}. Thread-safe and non-blocking.
  */
 public final class IsolatedLeaderDetector {
 
     private static final System.Logger LOG = System.getLogger(IsolatedLeaderDetector.class.getName());
-    /** Between two looks: a leader that is followed answers about as often. */
+    /** The time between checks. An idle leader responds to fetches about as often. */
     static final Duration INTERVAL = Duration.ofMillis(500);
-    /** So many looks after an answer was due others are asked for a word: whether they are heard tells who is cut off. */
+    /** Peers are probed this many checks after a response was due. Their responses show which side is isolated. */
     private static final int CHECKS_BEFORE_PROBE = 3;
-    /** So many looks after it was said it is said again, long before it counts no more; sooner if it is another word. */
+    /** A report is repeated after this many checks, well before it expires, or sooner if the reachable nodes change. */
     static final int CHECKS_BETWEEN_REPORTS = 4;
 
-    /** A registration that is not heard. Time counts by looks: a process that was paused itself has heard nobody meanwhile. */
+    /**
+     * A leader that does not respond. Time is counted in checks, so that a pause of this process does not count as
+     * silence.
+     */
     private static final class SilentLeader {
         private final long brokerEpoch;
         private int checks;
         private boolean reporting;
-        /** Whom else this node heard when it last said so, and in which look that was; null if it is to be said again at once. */
+        /** The reachable nodes in the last report; null if the report has to be repeated at once. */
         private @Nullable Set<Integer> reportedReachable;
 
         private int reportedInCheck;
@@ -49,14 +52,14 @@ public final class IsolatedLeaderDetector {
             this.brokerEpoch = brokerEpoch;
         }
 
-        boolean isReportDue(Set<Integer> others, int look) {
+        boolean isReportDue(Set<Integer> reachable, int check) {
             return !reporting
-                    && (!others.equals(reportedReachable) || look - reportedInCheck >= CHECKS_BETWEEN_REPORTS);
+                    && (!reachable.equals(reportedReachable) || check - reportedInCheck >= CHECKS_BETWEEN_REPORTS);
         }
     }
 
-    /** What is to be said now. */
-    private record Report(int silent, SilentLeader found, Set<Integer> others) {}
+    /** A report that is due. */
+    private record Report(int nodeId, SilentLeader leader, Set<Integer> reachable) {}
 
     private final Membership membership;
     private final LeadershipStore store;
@@ -64,41 +67,41 @@ public final class IsolatedLeaderDetector {
     private final Supplier<Duration> fetchMaxWait;
     private final Scheduler scheduler;
     private final OutageLogger outage;
-    /** In which look each node was last heard. */
-    private final Map<Integer, Integer> heard = new ConcurrentHashMap<>();
+    /** The number of the check in which each node last responded. */
+    private final Map<Integer, Integer> lastResponses = new ConcurrentHashMap<>();
 
     private volatile int checks;
     private volatile boolean closed;
 
     // Guarded by this from here on.
     private final Map<Integer, SilentLeader> silentLeaders = new HashMap<>();
-    /** Whom this node follows, with all who have replicas of what it follows there. */
+    /** For each leader that this node follows, all replicas of the followed partitions. */
     private Map<Integer, Set<Integer>> followed = Map.of();
 
     private @Nullable MetadataImage followedIn;
 
-    /** @param answerPause for how long a leader that has no news may wait with its answer */
+    /** @param fetchMaxWait how long an idle leader may delay a fetch response */
     public IsolatedLeaderDetector(
             Membership membership,
             LeadershipStore store,
             Supplier<MetadataImage> image,
-            Supplier<Duration> answerPause,
+            Supplier<Duration> fetchMaxWait,
             Clock clock,
             Scheduler scheduler) {
         this.membership = membership;
         this.store = store;
         this.image = image;
-        this.fetchMaxWait = answerPause;
+        this.fetchMaxWait = fetchMaxWait;
         this.scheduler = scheduler;
-        this.outage = new OutageLogger(clock, LOG, "Telling of leaders that are not heard");
+        this.outage = new OutageLogger(clock, LOG, "Reporting an unresponsive leader");
     }
 
-    /** Begins to look. Call once. */
+    /** Starts the checks. Call once. */
     void start() {
         scheduler.scheduleAligned(INTERVAL, this::next);
     }
 
-    /** Says nothing more. */
+    /** Stops the checks. */
     void close() {
         closed = true;
     }
@@ -106,28 +109,25 @@ public final class IsolatedLeaderDetector {
     private void next() {
         if (!closed) {
             start();
-            // Not while this is locked: the store may answer at once, and have metadata applied.
+            // Send outside the lock, because the store may complete the call and apply metadata on this thread.
             check().forEach(this::send);
         }
     }
 
-    /** {@code nodeId} has answered something. */
-    void heard(int nodeId) {
+    /** Records a response from {@code nodeId}. */
+    void onResponse(int nodeId) {
         Integer now = checks;
-        if (!now.equals(heard.get(nodeId))) {
-            heard.put(nodeId, now);
+        if (!now.equals(lastResponses.get(nodeId))) {
+            lastResponses.put(nodeId, now);
         }
     }
 
-    /** Whether a leader has not been heard for a while, so that all others are to be asked for a word. */
+    /** Whether any leader has been silent for long enough to probe the peers. */
     synchronized boolean isAnySilent() {
         return silentLeaders.values().stream().anyMatch(each -> each.checks >= checksBeforeProbe());
     }
 
-    /**
-     * Whether this node does not hear {@code nodeId} and has to go on listening, though it may follow nothing there any more; or has to
-     * know whether it hears it, because both follow a leader that is not heard.
-     */
+    /** See {@link PeerObserver#needsConnection}. */
     synchronized boolean needsConnection(int nodeId) {
         return isSilent(nodeId)
                 || followed.entrySet().stream()
@@ -135,11 +135,11 @@ public final class IsolatedLeaderDetector {
     }
 
     private boolean isSilent(int nodeId) {
-        SilentLeader found = silentLeaders.get(nodeId);
-        return found != null && found.checks >= checksBeforeProbe();
+        SilentLeader leader = silentLeaders.get(nodeId);
+        return leader != null && leader.checks >= checksBeforeProbe();
     }
 
-    /** A question to a leader that has no news is answered after those before it, and so must not be asked without need. */
+    /** A probe queues behind a fetch that an idle leader delays, so it is sent only after that delay. */
     private long checksBeforeProbe() {
         return CHECKS_BEFORE_PROBE + fetchMaxWait.get().dividedBy(INTERVAL);
     }
@@ -153,31 +153,31 @@ public final class IsolatedLeaderDetector {
         }
         Set<Integer> watched = new HashSet<>(followed.keySet());
         watched.addAll(silentLeaders.keySet());
-        Set<Integer> others = new HashSet<>();
-        heard.keySet().stream()
+        Set<Integer> reachable = new HashSet<>();
+        lastResponses.keySet().stream()
                 .filter(id -> respondedWithin(id, checksBeforeProbe()))
-                .forEach(others::add);
-        List<Report> toSay = new ArrayList<>();
-        long patience = membership.leaseTtl().plus(fetchMaxWait.get()).dividedBy(INTERVAL);
+                .forEach(reachable::add);
+        List<Report> reports = new ArrayList<>();
+        long checksBeforeReport = membership.leaseTtl().plus(fetchMaxWait.get()).dividedBy(INTERVAL);
         for (int id : watched) {
             NodeInfo node = now.node(id);
             if (node == null || !node.isServing() || respondedWithin(id, 1)) {
                 silentLeaders.remove(id);
                 continue;
             }
-            SilentLeader found = silentLeaders.get(id);
-            if (found == null || found.brokerEpoch != node.brokerEpoch()) {
-                found = new SilentLeader(node.brokerEpoch());
-                silentLeaders.put(id, found);
+            SilentLeader leader = silentLeaders.get(id);
+            if (leader == null || leader.brokerEpoch != node.brokerEpoch()) {
+                leader = new SilentLeader(node.brokerEpoch());
+                silentLeaders.put(id, leader);
             }
-            if (++found.checks >= patience && found.isReportDue(others, checks) && membership.isHeld()) {
-                found.reporting = true;
-                found.reportedReachable = others;
-                found.reportedInCheck = checks;
-                toSay.add(new Report(id, found, others));
+            if (++leader.checks >= checksBeforeReport && leader.isReportDue(reachable, checks) && membership.isHeld()) {
+                leader.reporting = true;
+                leader.reportedReachable = reachable;
+                leader.reportedInCheck = checks;
+                reports.add(new Report(id, leader, reachable));
             }
         }
-        return toSay;
+        return reports;
     }
 
     private static Map<Integer, Set<Integer>> leaders(MetadataImage now, int self) {
@@ -196,26 +196,26 @@ public final class IsolatedLeaderDetector {
         return leaders;
     }
 
-    private boolean respondedWithin(int nodeId, long looksAgoMax) {
-        Integer last = heard.get(nodeId);
-        return last != null && checks - last <= looksAgoMax;
+    private boolean respondedWithin(int nodeId, long checksAgoMax) {
+        Integer last = lastResponses.get(nodeId);
+        return last != null && checks - last <= checksAgoMax;
     }
 
-    private void send(Report word) {
+    private void send(Report report) {
         StoreCalls.call(() -> store.reportUnresponsive(
                         membership.nodeId(),
                         membership.brokerEpoch(),
-                        word.silent(),
-                        word.found().brokerEpoch,
-                        word.others()))
+                        report.nodeId(),
+                        report.leader().brokerEpoch,
+                        report.reachable()))
                 .whenComplete((moved, failure) ->
-                        onReported(word.silent(), word.found(), moved == null ? 0 : moved, failure));
+                        onReported(report.nodeId(), report.leader(), moved == null ? 0 : moved, failure));
     }
 
-    private synchronized void onReported(int silent, SilentLeader found, int moved, @Nullable Throwable failure) {
-        found.reporting = false;
+    private synchronized void onReported(int nodeId, SilentLeader leader, int moved, @Nullable Throwable failure) {
+        leader.reporting = false;
         if (failure != null) {
-            found.reportedReachable = null;
+            leader.reportedReachable = null;
             outage.failed(failure);
             return;
         }
@@ -223,8 +223,9 @@ public final class IsolatedLeaderDetector {
         if (moved > 0) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Node {0} keeps its lease, but its followers do not hear it: others lead {1} partitions that it led",
-                    silent,
+                    "Node {0} renews its lease but does not respond to its followers. Moved {1} of its leaderships"
+                            + " to other replicas. Check the network between the nodes.",
+                    nodeId,
                     moved);
         }
     }

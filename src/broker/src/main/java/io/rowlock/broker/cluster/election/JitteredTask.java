@@ -5,7 +5,7 @@ import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Does something again and again, with chance in the pauses, so that nodes that started together do not all do it at once. */
+/** Runs a task periodically with random jitter, so that nodes that started together do not run it at the same time. */
 final class JitteredTask {
 
     private final Supplier<Duration> interval;
@@ -16,8 +16,8 @@ final class JitteredTask {
     private volatile boolean closed;
 
     /**
-     * @param interval the shortest pause, asked for each time
-     * @param jitterPercent how much longer it may be
+     * @param interval the minimum delay, read before each run
+     * @param jitterPercent the most by which a delay may exceed the minimum
      * @param task must not block
      */
     JitteredTask(
@@ -29,23 +29,23 @@ final class JitteredTask {
         this.random = random;
     }
 
-    /** Begins with a pause. Call once. */
+    /** Schedules the first run. Call once. */
     void start() {
         Duration shortest = interval.get();
         long jitterMicros = shortest.toNanos() / 1_000 * jitterPercent / 100;
-        int chance = random.nextInt((int) Math.max(1, Math.min(Integer.MAX_VALUE, jitterMicros)));
-        scheduler.schedule(shortest.plusNanos(1_000L * chance), this::next);
+        int jitter = random.nextInt((int) Math.max(1, Math.min(Integer.MAX_VALUE, jitterMicros)));
+        scheduler.schedule(shortest.plusNanos(1_000L * jitter), this::next);
     }
 
     private void next() {
         if (!closed) {
-            // First, so that nothing that the task throws is its end.
+            // Schedule first, so that an exception from the task cannot end the runs.
             start();
             task.run();
         }
     }
 
-    /** Does it no more. */
+    /** Stops the runs. */
     void close() {
         closed = true;
     }

@@ -1,30 +1,32 @@
 package io.rowlock.broker.cluster.election;
 
-/** Told what a node sees of its peers when it connects to them. Thread-safe, never blocks; may be told as often as it happens. */
+/**
+ * Receives the events of this node's connections to its peers. Thread-safe and non-blocking; an event may be repeated.
+ */
 public interface PeerObserver {
 
-    /** There is a connection to the peer listener of {@code nodeId} now. */
+    /** This node has connected to the peer listener of {@code nodeId}. */
     void onConnected(int nodeId);
 
-    /** Nobody listens at the address of {@code nodeId}: its host refused the connection. */
+    /** The host of {@code nodeId} has refused a connection. */
     void onConnectionRefused(int nodeId);
 
-    /** {@code nodeId} has answered something. Called with every answer. */
+    /** Called for every response from {@code nodeId}. */
     void onResponse(int nodeId);
 
     /**
-     * Whether a connection to {@code nodeId} is to be kept, or tried, also where nothing is followed there: it was not heard any more,
-     * and this node has to notice when it is; or the two may have to go on without a leader that is not heard.
+     * Whether to connect to {@code nodeId} even without a partition to fetch. That is so if it is an unresponsive
+     * leader, whose return must be noticed, or if both nodes follow such a leader.
      */
     boolean needsConnection(int nodeId);
 
-    /** Whether others are to be asked what they know of this node, because it has not heard of the store, or of a leader, for long. */
+    /** Whether to query the peers about this node's membership, because the store or a leader does not respond. */
     boolean needsMembershipProbe();
 
     /**
-     * {@code nodeId} has answered that.
+     * {@code nodeId} has responded to a membership probe.
      *
-     * @param member whether this node is a member of the cluster, as far as is known there, and was not deposed
+     * @param member whether its metadata shows this node as registered and not fenced
      */
     void onMembershipResponse(int nodeId, boolean member);
 }

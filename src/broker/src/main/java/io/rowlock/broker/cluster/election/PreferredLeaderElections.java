@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Brings leaderships back to the node that is to have them, after it came back itself: each node asks for its own, so that no
- * two ask for the same. As Kafka's {@code auto.leader.rebalance.enable}. Thread-safe, never blocks.
+ * Moves leaderships back to this node where it is the preferred leader, for {@code auto.leader.rebalance.enable}. Each
+ * node requests only its own partitions, so no two nodes request the same one. Thread-safe and non-blocking.
  */
 public final class PreferredLeaderElections {
 
     private static final System.Logger LOG = System.getLogger(PreferredLeaderElections.class.getName());
-    /** As Kafka's controller has it. */
+    /** The same limit as in Kafka's controller. */
     public static final int BATCH_SIZE_MAX = 1_000;
 
     private static final int JITTER_PERCENT = 10;
-    /** After a full round, for this node to hear of what it brought. */
+    /** The pause after a full batch, so that this node's image can show its result. */
     public static final Duration NEXT_BATCH_DELAY = Duration.ofSeconds(2);
 
     private final Membership membership;
@@ -55,15 +55,15 @@ public final class PreferredLeaderElections {
         this.scheduler = scheduler;
         this.checks = new JitteredTask(
                 () -> settings.get().leaderRebalance().interval(), JITTER_PERCENT, this::check, scheduler, random);
-        this.outage = new OutageLogger(clock, LOG, "Bringing leaderships back to this node");
+        this.outage = new OutageLogger(clock, LOG, "The preferred leader election");
     }
 
-    /** Begins to look now and then. Call once. */
+    /** Starts the periodic checks. Call once. */
     public void start() {
         checks.start();
     }
 
-    /** Asks for nothing any more. */
+    /** Stops requesting elections. */
     public void close() {
         checks.close();
     }
@@ -71,34 +71,37 @@ public final class PreferredLeaderElections {
     private void check() {
         BrokerSettings.LeaderRebalanceValues values = settings.get().leaderRebalance();
         if (values.enabled() && membership.isHeld() && !checks.isClosed()) {
-            Set<PartitionId> wanted = toElect(image.get(), membership.nodeId());
-            if (!wanted.isEmpty()) {
-                elect(wanted);
+            Set<PartitionId> partitions = toElect(image.get(), membership.nodeId());
+            if (!partitions.isEmpty()) {
+                elect(partitions);
             }
         }
     }
 
-    /** The partitions that {@code self} is to lead and can lead, but does not; {@value #BATCH_SIZE_MAX} at most. */
-    public static Set<PartitionId> toElect(MetadataImage now, int self) {
-        Set<PartitionId> wanted = new HashSet<>();
-        for (TopicInfo topic : now.topics()) {
+    /**
+     * Up to {@value #BATCH_SIZE_MAX} partitions whose preferred leader is {@code self}, and that it could lead but does
+     * not.
+     */
+    public static Set<PartitionId> toElect(MetadataImage image, int self) {
+        Set<PartitionId> partitions = new HashSet<>();
+        for (TopicInfo topic : image.topics()) {
             for (PartitionInfo partition : topic.partitions()) {
-                if (wanted.size() == BATCH_SIZE_MAX) {
-                    return wanted;
+                if (partitions.size() == BATCH_SIZE_MAX) {
+                    return partitions;
                 }
                 if (partition.replicas().get(0) == self
                         && partition.leader() != self
                         && partition.inSyncReplicas().contains(self)
                         && !partition.offlineReplicas().contains(self)) {
-                    wanted.add(new PartitionId(topic.id(), partition.index()));
+                    partitions.add(new PartitionId(topic.id(), partition.index()));
                 }
             }
         }
-        return wanted;
+        return partitions;
     }
 
-    private void elect(Set<PartitionId> wanted) {
-        store.elect(ElectionType.PREFERRED, wanted).whenComplete((outcomes, failure) -> {
+    private void elect(Set<PartitionId> partitions) {
+        store.elect(ElectionType.PREFERRED, partitions).whenComplete((outcomes, failure) -> {
             if (failure != null) {
                 outage.failed(failure);
                 return;
@@ -109,10 +112,10 @@ public final class PreferredLeaderElections {
                     .count();
             LOG.log(
                     System.Logger.Level.INFO,
-                    "{0} of {1} partitions that this node is to lead were brought back to it",
+                    "The preferred leader election moved {0} of {1} partitions back to this node",
                     elected,
-                    wanted.size());
-            if (elected > 0 && wanted.size() == BATCH_SIZE_MAX) {
+                    partitions.size());
+            if (elected > 0 && partitions.size() == BATCH_SIZE_MAX) {
                 scheduler.schedule(NEXT_BATCH_DELAY, this::check);
             }
         });

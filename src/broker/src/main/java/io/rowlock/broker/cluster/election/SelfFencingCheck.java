@@ -11,15 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Tells an outage of the store for everybody from one for this node alone, which the node cannot see for itself: then others have
- * deposed it and taken what was its own. They know, and are asked while the lease is not held. Thread-safe.
+ * Determines whether this node has been fenced while it cannot reach the store. If the store is down for all nodes,
+ * none is fenced. If only this node is disconnected, its peers fence it. So it queries its peers while its lease is not
+ * held. Thread-safe.
  */
 final class SelfFencingCheck {
 
-    /** How long what another node said counts, and how long the others may take to say something. */
+    /** How long a peer's response counts, and how long this node waits for the first one. */
     static final Duration RESPONSE_TTL = Duration.ofSeconds(2);
 
-    /** Ten times as long as a client with Kafka's defaults takes to try all nodes that it knows. */
+    /** 10 times as long as a client with Kafka's defaults takes to try all nodes that it knows. */
     static final Duration DISCONNECT_PERIOD = Duration.ofSeconds(30);
 
     private enum Status {
@@ -46,8 +47,8 @@ final class SelfFencingCheck {
     }
 
     /**
-     * Whether others may have taken this node's place: the store or one of them said so, or none of them says anything. Never where
-     * the node holds its lease, or is alone.
+     * Whether the store or a peer says that this node is fenced, or no peer responds. False while it holds its lease or
+     * has no peers.
      */
     boolean mayBeFenced() {
         long now = clock.monotonicNanos();
@@ -59,8 +60,8 @@ final class SelfFencingCheck {
     }
 
     /**
-     * Whether clients are better served by others. As {@link #mayBeFenced}; but where nobody says anything for long, there may be
-     * nobody else: clients that found others are gone by then, and who comes back gets what there is.
+     * Like {@link #mayBeFenced}, but only for {@link #DISCONNECT_PERIOD} if no peer responds. This node may be the last
+     * one alive. By then, clients that can reach another node have left.
      */
     boolean shouldDisconnectClients() {
         long now = clock.monotonicNanos();
@@ -69,8 +70,8 @@ final class SelfFencingCheck {
     }
 
     /**
-     * Whether somebody knows that this node was deposed. Silence does not tell: who hears nobody may be the last one that lives, and
-     * serves what it has.
+     * Whether the store or a peer has confirmed the fencing. Silence is no proof, because this node may be the last one
+     * alive.
      */
     boolean isKnownFenced() {
         return status(clock.monotonicNanos()) == Status.FENCED;
@@ -81,24 +82,24 @@ final class SelfFencingCheck {
             return Status.MEMBER;
         }
         boolean hasPeers = false;
-        boolean anyVouches = false;
+        boolean anyConfirms = false;
         for (NodeInfo node : image.get().nodes()) {
             if (node.id() != membership.nodeId() && node.isServing()) {
                 hasPeers = true;
                 if (membership.lease() instanceof LeaseState.Ended) {
-                    // The store itself has said so, and takes no new registration yet.
+                    // The store has rejected the renewal, and the node has not registered again yet.
                     return Status.FENCED;
                 }
-                PeerResponse verdict = responses.get(node.id());
-                if (verdict != null && now - verdict.atNanos() <= RESPONSE_TTL.toNanos()) {
-                    if (!verdict.member()) {
+                PeerResponse response = responses.get(node.id());
+                if (response != null && now - response.atNanos() <= RESPONSE_TTL.toNanos()) {
+                    if (!response.member()) {
                         return Status.FENCED;
                     }
-                    anyVouches = true;
+                    anyConfirms = true;
                 }
             }
         }
-        return hasPeers && !anyVouches ? Status.UNKNOWN : Status.MEMBER;
+        return hasPeers && !anyConfirms ? Status.UNKNOWN : Status.MEMBER;
     }
 
     private long expiredAtNanos(long nowNanos) {
@@ -106,6 +107,6 @@ final class SelfFencingCheck {
         if (state instanceof LeaseState.Held held) {
             return held.untilNanos();
         }
-        return state instanceof LeaseState.Expired lapsed ? lapsed.sinceNanos() : nowNanos;
+        return state instanceof LeaseState.Expired expired ? expired.sinceNanos() : nowNanos;
     }
 }

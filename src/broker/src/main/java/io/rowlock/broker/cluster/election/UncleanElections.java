@@ -26,17 +26,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives leaders to partitions whose in-sync replicas are all gone, where {@code unclean.leader.election.enable} says that going on
- * matters more than what only these had. It is asked for as soon as a node hears of such a partition: when the last in-sync
- * replica is deposed, when another replica registers, and when the setting is turned on. The first replica that can be served asks,
- * so that not all do. Thread-safe, never blocks; one question is under way at a time.
+ * Requests unclean elections for leaderless partitions that have {@code unclean.leader.election.enable} set.
+ *
+ * <p>It checks when the last ISR member is fenced, when another replica registers, and when the config is turned on.
+ * Only the first online replica of a partition sends the request. One request is in flight at a time. Thread-safe and
+ * non-blocking.
  */
 public final class UncleanElections implements MetadataCache.Listener {
 
     private static final System.Logger LOG = System.getLogger(UncleanElections.class.getName());
-    /** In one question; the next one follows at once. */
+    /** The most partitions in one request. The next request follows at once. */
     static final int ELECTIONS_MAX = 5_000;
-    /** Before what could not be done is tried again, though nothing has changed that this node would hear of. */
+    /** The first delay before a failed election is retried without a metadata change. */
     static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
 
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
@@ -47,9 +48,9 @@ public final class UncleanElections implements MetadataCache.Listener {
     private final Supplier<BrokerSettings> settings;
     private final Scheduler scheduler;
     private final OutageLogger outage;
-    /** Looks wanted since the one under way began, and itself: only whoever raises it from 0 looks. */
+    /** Counts the check in progress and those requested since. The caller that raises it from 0 runs the check. */
     private final AtomicInteger pendingChecks = new AtomicInteger();
-    /** These two belong to whoever looks. */
+    /** This field and the next are used only by the pass in progress. */
     private Duration backoff = INITIAL_BACKOFF;
 
     private Scheduler.@Nullable Timer retry;
@@ -68,15 +69,15 @@ public final class UncleanElections implements MetadataCache.Listener {
         this.image = image;
         this.settings = settings;
         this.scheduler = scheduler;
-        this.outage = new OutageLogger(clock, LOG, "Electing leaders that are not in sync");
+        this.outage = new OutageLogger(clock, LOG, "The unclean leader election");
     }
 
-    /** Asks for nothing any more. */
+    /** Stops requesting elections. */
     public void close() {
         closed = true;
     }
 
-    /** Looks where there may be something new: mostly there is not. */
+    /** Starts a check only if the change can affect a leaderless partition. */
     @Override
     public void onChange(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
         if (!delta.nodes().isEmpty()
@@ -101,13 +102,16 @@ public final class UncleanElections implements MetadataCache.Listener {
         }
     }
 
-    /** One look at all partitions, each of which is asked for once: whoever waits for something keeps no other one from its turn. */
+    /**
+     * One pass over all partitions. It requests each one once, so a partition without a candidate cannot starve the
+     * others.
+     */
     private final class Pass {
         private final int covered;
         private final Set<PartitionId> requested = new HashSet<>();
         private boolean complete = true;
 
-        /** @param covered how many of the looks that are wanted this one is */
+        /** @param covered the number of pending checks that this pass satisfies */
         Pass(int covered) {
             this.covered = covered;
         }
@@ -147,7 +151,7 @@ public final class UncleanElections implements MetadataCache.Listener {
         }
     }
 
-    /** Returns whether each of them has a leader now, as far as this can be had. */
+    /** Returns false if a partition had no candidate, and so needs a retry. */
     private static boolean logOutcomes(Map<PartitionId, ElectionOutcome> outcomes) {
         long elected = outcomes.values().stream()
                 .filter(outcome -> outcome == ElectionOutcome.ELECTED)
@@ -155,17 +159,17 @@ public final class UncleanElections implements MetadataCache.Listener {
         if (elected > 0) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} partitions without any in-sync replica have leaders again that were not in sync, because"
-                            + " unclean.leader.election.enable is set: what these lack is lost",
+                    "Elected leaders from outside the ISR for {0} partitions, because"
+                            + " unclean.leader.election.enable is set. Records that the new leaders lack are lost.",
                     elected);
         }
         return !outcomes.containsValue(ElectionOutcome.NONE_ELIGIBLE);
     }
 
-    /** The partitions that {@code self} has to ask for, without those in {@code asked}; {@value #ELECTIONS_MAX} at most. */
-    static Set<PartitionId> toElect(MetadataImage now, BrokerSettings broker, int self, Set<PartitionId> asked) {
+    /** Up to {@value #ELECTIONS_MAX} partitions that {@code self} has to request, excluding {@code requested}. */
+    static Set<PartitionId> toElect(MetadataImage image, BrokerSettings broker, int self, Set<PartitionId> requested) {
         Set<PartitionId> found = new HashSet<>();
-        for (TopicInfo topic : now.topics()) {
+        for (TopicInfo topic : image.topics()) {
             if (!isLeaderless(topic) || !allows(topic, broker)) {
                 continue;
             }
@@ -175,8 +179,8 @@ public final class UncleanElections implements MetadataCache.Listener {
                 }
                 PartitionId id = new PartitionId(topic.id(), partition.index());
                 if (partition.leader() == PartitionInfo.NO_LEADER
-                        && firstOnlineReplica(now, partition) == self
-                        && !asked.contains(id)) {
+                        && firstOnlineReplica(image, partition) == self
+                        && !requested.contains(id)) {
                     found.add(id);
                 }
             }
@@ -188,15 +192,15 @@ public final class UncleanElections implements MetadataCache.Listener {
         try {
             return TopicSettings.resolve(topic.configs(), broker).uncleanLeaderElectionEnable();
         } catch (InvalidSettingException e) {
-            // Such a topic is not served, which is told where it would be.
+            // A topic with an invalid config is not served, and its replicas log that.
             return false;
         }
     }
 
-    private static int firstOnlineReplica(MetadataImage now, PartitionInfo partition) {
-        // One that is being added may have next to nothing: only an operator may want that.
+    private static int firstOnlineReplica(MetadataImage image, PartitionInfo partition) {
+        // A replica that a reassignment is adding may be almost empty, so only an operator may elect it.
         for (int replica : partition.originalReplicas()) {
-            NodeInfo node = now.node(replica);
+            NodeInfo node = image.node(replica);
             if (node != null && node.isActive() && !partition.offlineReplicas().contains(replica)) {
                 return replica;
             }

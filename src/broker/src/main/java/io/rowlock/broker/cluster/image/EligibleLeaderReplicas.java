@@ -3,20 +3,19 @@ package io.rowlock.broker.cluster.image;
 import java.util.List;
 
 /**
- * Replicas that left the in-sync ones and yet have everything below the high watermark, because it stands still since (Kafka's
- * eligible leader replicas, KIP-966): they lead where no in-sync replica can.
+ * The eligible leader replicas (ELR, KIP-966) of a partition, which lead if no ISR member can. They left the ISR while
+ * it was below {@code minIsr}. The high watermark has not advanced since, so they have every record below it.
  *
- * <p>What says that it stands still is {@code minInSync}, and not a setting, of which the store and the leader may have heard
- * different things. Else the store, for which two in-sync replicas are the minimum, would keep a replica that left, while the
- * leader, for which one is enough by now, acknowledges more records alone and dies: elected, that replica would lack them. So a
- * leader that is to do with fewer changes the number here first, which has the store let go of those that it kept.
+ * <p>The minimum is stored here and not read from the config, because the store and the leader may see different config
+ * versions. Otherwise a leader could acknowledge records alone under a lowered minimum, while the store still lists an
+ * ELR member that lacks them. A leader therefore lowers {@code minIsr} first, which clears the ELR.
  *
- * @param minIsr the leader's promise: with fewer in-sync replicas it does not move the high watermark; 1 or more
- * @param replicas in order of preference; empty unless there are fewer in-sync replicas than that
+ * @param minIsr the leader does not advance the high watermark with a smaller ISR; at least 1
+ * @param replicas in order of preference; empty unless the ISR is smaller than {@code minIsr}
  */
 public record EligibleLeaderReplicas(int minIsr, List<Integer> replicas) {
 
-    /** Of a partition whose leader has promised nothing. */
+    /** The state until the leader first reports its minimum ISR. */
     public static final EligibleLeaderReplicas NONE = new EligibleLeaderReplicas(1, List.of());
 
     public EligibleLeaderReplicas {
@@ -24,19 +23,19 @@ public record EligibleLeaderReplicas(int minIsr, List<Integer> replicas) {
     }
 
     /**
-     * What follows from a change of the in-sync replicas, of which nobody has lost anything.
+     * The ELR after an ISR change in which no replica has lost records.
      *
-     * @param all replicas of the partition, in order of preference
+     * @param all the partition's replicas, in order of preference
      */
-    EligibleLeaderReplicas afterIsrChange(List<Integer> all, List<Integer> formerlyInSync, List<Integer> inSync) {
-        if (inSync.size() >= minIsr) {
+    EligibleLeaderReplicas afterIsrChange(List<Integer> all, List<Integer> previousIsr, List<Integer> isr) {
+        if (isr.size() >= minIsr) {
             return without(replicas);
         }
         return new EligibleLeaderReplicas(
                 minIsr,
                 all.stream()
-                        .filter(id -> formerlyInSync.contains(id) || replicas.contains(id))
-                        .filter(id -> !inSync.contains(id))
+                        .filter(id -> previousIsr.contains(id) || replicas.contains(id))
+                        .filter(id -> !isr.contains(id))
                         .toList());
     }
 
@@ -48,7 +47,7 @@ public record EligibleLeaderReplicas(int minIsr, List<Integer> replicas) {
                         replicas.stream().filter(id -> !nodes.contains(id)).toList());
     }
 
-    public EligibleLeaderReplicas withMinIsr(int newMinInSync) {
-        return newMinInSync == minIsr ? this : new EligibleLeaderReplicas(newMinInSync, replicas);
+    public EligibleLeaderReplicas withMinIsr(int newMinIsr) {
+        return newMinIsr == minIsr ? this : new EligibleLeaderReplicas(newMinIsr, replicas);
     }
 }

@@ -1,10 +1,10 @@
 package io.rowlock.broker.cluster.image;
 
 /**
- * Where others reach a listener of a node.
+ * The advertised address of a node's listener.
  *
- * @param host name or address as advertised to clients, not necessarily the one bound
+ * @param host the name or address that clients use, which may differ from the bound one
  * @param port 1 to 65535
- * @param protocol Kafka's security protocol by name, such as {@code PLAINTEXT}
+ * @param protocol the name of Kafka's security protocol, such as {@code PLAINTEXT}
  */
 public record Endpoint(String host, int port, String protocol) {}

@@ -9,14 +9,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What changed up to {@code version}. Nodes and topics come whole, as they are at that version; so do single partitions.
+ * The metadata changes up to {@code version}. Each listed node, topic or partition has its full state at that version.
  *
- * @param version the version that an image has once this is applied
- * @param complete whether this is everything there is, replacing what an image had, and not a difference
- * @param deletedTopics what was deleted for certain; one that exists again by the same id is among {@code topics}, too; where the delta
- *     is complete, other topics may be missing
- * @param partitions what changed of topics that are not in {@code topics}, of which the rest is as before
- * @param brokerOverrides all broker settings that are set at run time; null where none of them changed
+ * @param version the version of an image after this delta is applied
+ * @param complete whether this is a full snapshot that replaces the image
+ * @param deletedTopics topics that are known to be deleted. A topic that was re-created with the same id is also in
+ *     {@code topics}. A complete delta may omit deleted topics
+ * @param partitions the changed partitions of topics that are not in {@code topics}
+ * @param brokerOverrides all dynamic broker configs; null if none changed
  */
 public record MetadataDelta(
         long version,
@@ -35,7 +35,7 @@ public record MetadataDelta(
         partitions = Map.copyOf(partitions);
     }
 
-    /** One in which every topic that changed comes whole. */
+    /** A delta that lists changed topics in full. */
     public MetadataDelta(
             long version,
             boolean complete,
@@ -47,7 +47,7 @@ public record MetadataDelta(
         this(version, complete, clusterId, nodes, topics, deletedTopics, Map.of(), brokerOverrides);
     }
 
-    /** One that tells nothing of broker settings: they are as before, or, where it is complete, there are none. */
+    /** A delta that leaves the broker configs unchanged or, if it is complete, has none. */
     public MetadataDelta(
             long version,
             boolean complete,
@@ -68,7 +68,7 @@ public record MetadataDelta(
                 && brokerOverrides == null;
     }
 
-    /** The same with topics in the place of single partitions, where {@code before} is what it is the difference to. */
+    /** Replaces the single partitions with their full topics, taking the other partitions from {@code before}. */
     public MetadataDelta withWholeTopics(MetadataImage before) {
         if (partitions.isEmpty()) {
             return this;
@@ -77,7 +77,7 @@ public record MetadataDelta(
         partitions.forEach((id, changed) -> {
             TopicInfo topic = before.topic(id);
             if (topic == null) {
-                throw new IllegalStateException("partitions of topic " + id + " changed, which nobody told of");
+                throw new IllegalStateException("The delta changes partitions of the unknown topic " + id);
             }
             List<PartitionInfo> next = new ArrayList<>(topic.partitions());
             changed.forEach(partition -> next.set(partition.index(), partition));

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** The cluster's metadata at one version. Immutable, so any thread may keep and read it. */
 public final class MetadataImage {
 
-    /** Before anything was read from the store. */
+    /** The image before the first read from the store. */
     public static final MetadataImage EMPTY =
             new MetadataImage("", 0, Map.of(), Map.of(), Map.of(), BrokerOverrides.NONE);
 
-    /** Where requests name a topic by its name. */
+    /** The topic id in requests that identify a topic by name. */
     private static final UUID NO_ID = new UUID(0, 0);
 
     private final String clusterId;
@@ -43,7 +43,7 @@ public final class MetadataImage {
         this.brokerOverrides = brokerOverrides;
     }
 
-    /** The image that follows from this one; this one stays as it is. */
+    /** Returns the next image, and leaves this one unchanged. */
     public MetadataImage apply(MetadataDelta difference) {
         MetadataDelta delta = difference.withWholeTopics(this);
         Map<Integer, NodeInfo> newNodes = new HashMap<>(delta.complete() ? Map.of() : nodes);
@@ -63,7 +63,7 @@ public final class MetadataImage {
         return new MetadataImage(delta.clusterId(), delta.version(), newNodes, byId, byName, overrides);
     }
 
-    /** Everything that is here, as the difference to nothing. */
+    /** This image as a complete delta. */
     public MetadataDelta asDelta() {
         return new MetadataDelta(
                 version,
@@ -85,7 +85,7 @@ public final class MetadataImage {
         return version;
     }
 
-    /** The broker settings that are set at run time. */
+    /** The dynamic broker configs. */
     public BrokerOverrides brokerOverrides() {
         return brokerOverrides;
     }
@@ -110,12 +110,12 @@ public final class MetadataImage {
         return topicsByName.get(name);
     }
 
-    /** As requests name it: by its id, or by its name where the id is zero, as in versions that have no ids. */
+    /** Finds a topic by id, or by name if the id is zero, as in request versions without topic ids. */
     public @Nullable TopicInfo topic(UUID id, String name) {
         return id.equals(NO_ID) ? topic(name) : topic(id);
     }
 
-    /** Nodes that take part or are to have replicas: whoever has records of any partition is one of them, or was before. */
+    /** The nodes that may hold records: those that are serving or have an assigned replica. */
     public Set<Integer> nodesWithRecords() {
         Set<Integer> ids = new HashSet<>();
         nodes.values().stream().filter(NodeInfo::isServing).forEach(node -> ids.add(node.id()));
@@ -123,7 +123,7 @@ public final class MetadataImage {
         return ids;
     }
 
-    /** Whether there is a partition of which nobody is in sync: while one recovers there is. */
+    /** Whether any partition has an empty ISR, as a recovering partition does. */
     public boolean hasEmptyIsr() {
         return topicsById.values().stream()
                 .anyMatch(topic -> topic.partitions().stream()

@@ -23,12 +23,12 @@ public record NodeInfo(
         endpoints = Map.copyOf(endpoints);
     }
 
-    /** Whether it may get new leaderships and replicas, and join in-sync replicas. */
+    /** Whether the node may get new leaderships and replicas, and join ISRs. */
     public boolean isActive() {
         return state == NodeState.ACTIVE;
     }
 
-    /** Whether it is to be asked: one that is about to stop still answers. */
+    /** Whether the node serves requests, as it still does during a controlled shutdown. */
     public boolean isServing() {
         return state == NodeState.ACTIVE || state == NodeState.STOPPING;
     }

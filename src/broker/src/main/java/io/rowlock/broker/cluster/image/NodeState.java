@@ -1,13 +1,15 @@
 package io.rowlock.broker.cluster.image;
 
-/** Where a registered node is between its registration and its end. */
+/** The state of a registration. The names are stored. */
 public enum NodeState {
-    /** Registered, and nobody deposed it. Only such a node gets new leaderships and replicas, and joins in-sync replicas. */
+    /** Registered and not fenced. Only an active node gets new leaderships and replicas, and joins ISRs. */
     ACTIVE,
-    /** About to stop by plan: it has handed over what others can lead, and still answers. */
+    /**
+     * In controlled shutdown. The node has given up the leaderships that others can take, and still serves requests.
+     */
     STOPPING,
-    /** It gave its lease back by plan. */
+    /** The node has completed a controlled shutdown and released its lease. */
     STOPPED,
-    /** An election deposed it. Its process may live; to take part again it registers anew. */
+    /** Another node has fenced this one. If its process is alive, it has to register again. */
     FENCED
 }

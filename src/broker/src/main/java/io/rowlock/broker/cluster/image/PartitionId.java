@@ -2,5 +2,5 @@ package io.rowlock.broker.cluster.image;
 
 import java.util.UUID;
 
-/** Names a partition of the cluster. */
+/** Identifies a partition by topic id and index. */
 public record PartitionId(UUID topicId, int index) {}

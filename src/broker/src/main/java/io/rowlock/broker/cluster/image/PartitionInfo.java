@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A partition as the cluster agreed on it. A change of it is a copy by one of the methods that begin with {@code with}, which are
- * the only ones to know all of its parts.
+ * The committed state of a partition. Change it only with the {@code with} methods, which maintain the epochs and the
+ * ELR.
  *
  * @param index from 0
- * @param leader node id, or {@link #NO_LEADER}
- * @param leaderEpoch grows with every new leadership, also of the same node
- * @param partitionEpoch grows with every change of this row
- * @param replicas node ids in order of preference; while the partition moves to other nodes the wanted ones, then those to go
- * @param inSyncReplicas a subset of {@code replicas}
- * @param offlineReplicas those whose nodes say that they cannot serve them, because a disk or a log failed: none of them leads
- * @param addingReplicas those of {@code replicas} that came with a reassignment which is under way; empty if there is none
- * @param removingReplicas those of {@code replicas} that go once the others are in sync; empty if there are none
- * @param elr those of {@code replicas} that are not in sync, and have all that was acknowledged to all
+ * @param leader a node id, or {@link #NO_LEADER}
+ * @param leaderEpoch grows with each election, even if the same node leads
+ * @param partitionEpoch grows with each change
+ * @param replicas node ids in order of preference. During a reassignment the target replicas come first
+ * @param inSyncReplicas the ISR, a subset of {@code replicas}
+ * @param offlineReplicas the replicas whose disk or log has failed. None of them leads
+ * @param addingReplicas the replicas that the current reassignment adds
+ * @param removingReplicas the replicas that are removed once the target replicas are in the ISR
+ * @param elr the replicas outside the ISR that have all records acknowledged with {@code acks=all}
  */
 public record PartitionInfo(
         int index,
@@ -30,7 +30,7 @@ public record PartitionInfo(
         List<Integer> removingReplicas,
         EligibleLeaderReplicas elr) {
 
-    /** Kafka's mark for a partition without a leader. */
+    /** Kafka's leader id for a partition without a leader. */
     public static final int NO_LEADER = -1;
 
     public PartitionInfo {
@@ -41,7 +41,7 @@ public record PartitionInfo(
         removingReplicas = List.copyOf(removingReplicas);
     }
 
-    /** One that does not move to other nodes, and of which no replica is offline. */
+    /** A partition without a reassignment or offline replicas. */
     public PartitionInfo(
             int index,
             int leader,
@@ -86,49 +86,45 @@ public record PartitionInfo(
         return rest;
     }
 
-    /** A new leadership, also where the leader stays the same; or none. */
-    public PartitionInfo withLeader(int newLeader, List<Integer> inSync) {
+    /** Starts a new leader epoch, even if the leader stays the same. The leader may be {@link #NO_LEADER}. */
+    public PartitionInfo withLeader(int newLeader, List<Integer> isr) {
         return new PartitionInfo(
                 index,
                 newLeader,
                 leaderEpoch + 1,
                 partitionEpoch + 1,
                 replicas,
-                inSync,
+                isr,
                 offlineReplicas,
                 addingReplicas,
                 removingReplicas,
-                elr.afterIsrChange(replicas, inSyncReplicas, inSync));
+                elr.afterIsrChange(replicas, inSyncReplicas, isr));
     }
 
-    /** Other in-sync replicas under the same leadership. */
-    public PartitionInfo withIsr(List<Integer> inSync) {
+    /** Changes the ISR within the same leader epoch. */
+    public PartitionInfo withIsr(List<Integer> isr) {
         return new PartitionInfo(
                 index,
                 leader,
                 leaderEpoch,
                 partitionEpoch + 1,
                 replicas,
-                inSync,
+                isr,
                 offlineReplicas,
                 addingReplicas,
                 removingReplicas,
-                elr.afterIsrChange(replicas, inSyncReplicas, inSync));
+                elr.afterIsrChange(replicas, inSyncReplicas, isr));
     }
 
     /**
-     * Other replicas, where a reassignment begins, changes or ends. Where one of them goes, a new leadership begins, also of the
-     * same leader: the node may come back with an empty log, of which its former fetches say nothing.
+     * Starts, changes or ends a reassignment. Removing a replica raises the leader epoch even if the leader stays. That
+     * node may return with an empty log, so its earlier fetches must not count.
      *
-     * @param newLeader in sync, or {@link #NO_LEADER}
-     * @param newReplicas with those in {@code inSync}, {@code adding} and {@code removing}
+     * @param newLeader a member of {@code isr}, or {@link #NO_LEADER}
+     * @param newReplicas includes {@code isr}, {@code adding} and {@code removing}
      */
     public PartitionInfo withReplicas(
-            int newLeader,
-            List<Integer> newReplicas,
-            List<Integer> inSync,
-            List<Integer> adding,
-            List<Integer> removing) {
+            int newLeader, List<Integer> newReplicas, List<Integer> isr, List<Integer> adding, List<Integer> removing) {
         boolean sameLeadership = newLeader == leader && newReplicas.containsAll(replicas);
         return new PartitionInfo(
                 index,
@@ -136,14 +132,14 @@ public record PartitionInfo(
                 sameLeadership ? leaderEpoch : leaderEpoch + 1,
                 partitionEpoch + 1,
                 newReplicas,
-                inSync,
+                isr,
                 offlineReplicas.stream().filter(newReplicas::contains).toList(),
                 adding,
                 removing,
-                elr.afterIsrChange(newReplicas, inSyncReplicas, inSync));
+                elr.afterIsrChange(newReplicas, inSyncReplicas, isr));
     }
 
-    /** A greater leader epoch: those between may have been given out in a part of the metadata that was lost. */
+    /** Skips leader epochs that may have been used in metadata that the store has lost. */
     public PartitionInfo withEpochsSkipped(int epochs) {
         return new PartitionInfo(
                 index,
@@ -159,9 +155,9 @@ public record PartitionInfo(
     }
 
     /**
-     * Other replicas that their nodes cannot serve.
+     * Changes the offline replicas.
      *
-     * @param nextPartitionEpoch of the change that this is a part of
+     * @param nextPartitionEpoch the epoch of the change that this is a part of
      */
     public PartitionInfo withOffline(List<Integer> offline, int nextPartitionEpoch) {
         return new PartitionInfo(
@@ -177,7 +173,7 @@ public record PartitionInfo(
                 elr);
     }
 
-    /** The same change with other replicas on standby. */
+    /** Replaces the ELR as part of another change, without raising an epoch. */
     public PartitionInfo withElr(EligibleLeaderReplicas other) {
         return new PartitionInfo(
                 index,

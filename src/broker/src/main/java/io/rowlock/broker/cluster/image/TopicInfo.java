@@ -6,10 +6,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic as the cluster agreed on it.
+ * The committed state of a topic.
  *
- * @param partitions in order of their index, without gaps
- * @param configs settings that differ from the defaults, under Kafka's names
+ * @param partitions in index order, without gaps
+ * @param configs the configs that differ from the defaults, under Kafka's names
  */
 public record TopicInfo(
         UUID id, String name, boolean internal, List<PartitionInfo> partitions, Map<String, String> configs) {
@@ -24,7 +24,7 @@ public record TopicInfo(
         return name.replace('.', '_');
     }
 
-    /** Null if there is none with that index, of whatever a request asks for. */
+    /** Returns null if the index is out of range, as it may be in a request. */
     public @Nullable PartitionInfo partition(int index) {
         return index < 0 || index >= partitions.size() ? null : partitions.get(index);
     }

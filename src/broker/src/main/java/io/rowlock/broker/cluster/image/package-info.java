@@ -1,4 +1,4 @@
-/** TODO */
+/** The immutable metadata image of nodes, topics and partitions, and the deltas between its versions. */
 @NullMarked
 package io.rowlock.broker.cluster.image;
 

@@ -11,11 +11,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Under which broker epoch a data directory is part of the cluster, in a small file of it. Where the cluster knows a later one of the
- * same directory, that was put back to an older copy of itself, and lacks what came since.
+ * The file {@code broker-epoch}, which holds the broker epoch of the data directory's last registration. If the cluster
+ * knows a later epoch for the same directory, the directory was restored from an older copy and lacks records.
  *
- * <p>The file of a directory that has everything is not there while a registration is under way, of which nobody can say what became
- * of it if the process dies. Such a directory tells nothing, and is believed. Thread-safe; waits for the disk, once for each registration.
+ * <p>The file is absent while an intact directory registers, because a crash would leave the outcome unknown. A
+ * directory without the file counts as intact. Thread-safe; blocks on the disk for each registration.
  */
 public final class BrokerEpochFile {
 
@@ -28,27 +28,27 @@ public final class BrokerEpochFile {
     private final Path directory;
     private final Path file;
     private long storedEpoch;
-    /** The file is known not to be there: whoever registers again and again need not wait for the disk each time. */
+    /** Whether the file is known to be absent, so that a retried registration need not wait for the disk. */
     private boolean deleted;
 
-    private BrokerEpochFile(Disk disk, Path directory, long noted) {
+    private BrokerEpochFile(Disk disk, Path directory, long storedEpoch) {
         this.disk = disk;
         this.directory = directory;
         this.file = directory.resolve(FILE);
-        this.storedEpoch = noted;
+        this.storedEpoch = storedEpoch;
     }
 
-    /** Reads what the process before has left. {@code directory} is the data directory, locked by this one. */
+    /** Reads the file of the previous process. The caller holds the lock of the data directory. */
     public static BrokerEpochFile open(Disk disk, Path directory) throws IOException {
-        long noted = UNKNOWN;
+        long storedEpoch = UNKNOWN;
         try {
             String text = new String(disk.readAll(directory.resolve(FILE)), StandardCharsets.UTF_8);
             // A truncated number would pass for the epoch of an older copy.
-            noted = text.matches("[1-9]\\d{0,17}\\R") ? Long.parseLong(text.strip()) : UNKNOWN;
-        } catch (NoSuchFileException | AccessDeniedException nothingToTell) {
-            // As a new directory.
+            storedEpoch = text.matches("[1-9]\\d{0,17}\\R") ? Long.parseLong(text.strip()) : UNKNOWN;
+        } catch (NoSuchFileException | AccessDeniedException unknown) {
+            // Treated like a new directory.
         }
-        return new BrokerEpochFile(disk, directory, noted);
+        return new BrokerEpochFile(disk, directory, storedEpoch);
     }
 
     synchronized boolean isKnown() {
@@ -60,32 +60,32 @@ public final class BrokerEpochFile {
         return storedEpoch;
     }
 
-    /** Whether a node that the cluster knows had the directory after this copy of it was made. */
+    /** Whether the cluster knows a later registration than this copy of the directory does. */
     synchronized boolean isOlderThan(NodeInfo known) {
         return storedEpoch != UNKNOWN && known.brokerEpoch() > storedEpoch;
     }
 
     /**
-     * Another registration begins, of a directory that has everything. One that is an older copy stays noted as it is: who does not
-     * hear of its registration has to find that out once more.
+     * Deletes the file before an intact directory registers. An older copy retains its file, so that it is detected
+     * again if the response to its registration is lost.
      */
     synchronized void delete() {
         if (deleted) {
             return;
         }
         try {
-            // Also where nothing is known: the end of an attempt to write it may have failed alone.
+            // Also if the epoch is unknown, because a failed write may have left the file.
             disk.deleteIfExists(file);
             disk.syncDirectory(directory);
         } catch (IOException e) {
-            // With it the next start would take the directory for an older copy.
+            // A stale file would make the next start treat the directory as an older copy.
             throw new UncheckedIOException("cannot delete " + file + ": " + e.getMessage(), e);
         }
         storedEpoch = UNKNOWN;
         deleted = true;
     }
 
-    /** The node is a member under that epoch. */
+    /** Records the epoch of a successful registration. */
     synchronized void write(long brokerEpoch) {
         deleted = false;
         try {
@@ -94,14 +94,14 @@ public final class BrokerEpochFile {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Cannot write {0}: {1}. Should the directory be put back to an older copy, the cluster will not know.",
+                    "Cannot write {0}: {1}. If the directory is restored from an older copy, the cluster cannot detect it.",
                     file,
                     e.getMessage());
             tryDelete();
         }
     }
 
-    /** What an older copy had noted would have the next start leave all in-sync replicas once more. */
+    /** A stale epoch would make the node leave all ISRs again at its next start. */
     private void tryDelete() {
         try {
             delete();

@@ -15,13 +15,13 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * The first part of a stop by plan, while the listeners still serve: others take over what this node leads, so that clients
- * find the new leaders before the old one is gone. Thread-safe, never blocks.
+ * The first phase of a controlled shutdown. It moves this node's leaderships while the listeners still serve, so that
+ * clients find the new leaders before this node is gone. Thread-safe and non-blocking.
  */
 public final class ControlledShutdown {
 
     private static final System.Logger LOG = System.getLogger(ControlledShutdown.class.getName());
-    /** What the others get to hear of it, as long as they poll the store every tenth of a second. */
+    /** The time that other nodes get to read the new leaders. It covers 3 polls at an interval of 100 ms. */
     static final Duration PROPAGATION_DELAY = Duration.ofMillis(300);
 
     private final Membership membership;
@@ -30,24 +30,23 @@ public final class ControlledShutdown {
     private final LongFunction<CompletionStage<Void>> applied;
     private final Scheduler scheduler;
 
-    /** @param served completes when this node does what the given version of the metadata says of its partitions */
+    /** @param applied completes when this node's replicas have applied the given metadata version */
     public ControlledShutdown(
             Membership membership,
             LeadershipStore store,
             Supplier<MetadataImage> image,
-            LongFunction<CompletionStage<Void>> served,
+            LongFunction<CompletionStage<Void>> applied,
             Scheduler scheduler) {
         this.membership = membership;
         this.store = store;
         this.image = image;
-        this.applied = served;
+        this.applied = applied;
         this.scheduler = scheduler;
     }
 
     /**
-     * Hands over, and completes when this node has given up what others lead now and they had time to hear of it; at once where
-     * there is nobody to take over. Never fails, and takes no longer than {@code limit}: a stop does not wait for a store that is
-     * away.
+     * Moves the leaderships. Completes when this node has resigned and the other nodes have had time to notice, or at
+     * once if no other node is active. Never fails, and takes at most {@code limit}, even if the store is down.
      */
     public CompletionStage<Void> begin(Duration limit) {
         membership.beginShutdown();
@@ -55,12 +54,12 @@ public final class ControlledShutdown {
             return CompletableFuture.completedFuture(null);
         }
         boolean leads = leadsAnyPartition();
-        CompletableFuture<Void> over = new CompletableFuture<>();
-        Scheduler.Timer late = scheduler.schedule(limit, () -> {
-            if (over.complete(null)) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Scheduler.Timer timeout = scheduler.schedule(limit, () -> {
+            if (done.complete(null)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "Leaderships were not handed over within {0} ms; the node stops without",
+                        "Controlled shutdown did not move the leaderships within {0} ms. The node stops anyway.",
                         limit.toMillis());
             }
         });
@@ -69,19 +68,19 @@ public final class ControlledShutdown {
                 .whenComplete((nothing, failure) -> {
                     if (failure != null) {
                         logFailure(failure);
-                        over.complete(null);
+                        done.complete(null);
                     } else if (leads) {
-                        scheduler.schedule(PROPAGATION_DELAY, () -> over.complete(null));
+                        scheduler.schedule(PROPAGATION_DELAY, () -> done.complete(null));
                     } else {
-                        over.complete(null);
+                        done.complete(null);
                     }
                 });
-        return over.whenComplete((nothing, failure) -> late.cancel());
+        return done.whenComplete((nothing, failure) -> timeout.cancel());
     }
 
-    /** An unreachable store is no defect, and gets no stack trace. */
+    /** An unreachable store is not a bug, so it gets no stack trace. */
     private static void logFailure(Throwable failure) {
-        String message = "Leaderships could not be handed over; the node stops without";
+        String message = "Controlled shutdown could not move the leaderships, and the node stops anyway";
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof MetadataUnavailableException) {
             LOG.log(System.Logger.Level.WARNING, message + ": " + cause.getMessage());

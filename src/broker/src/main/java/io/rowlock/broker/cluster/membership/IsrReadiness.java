@@ -11,9 +11,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this node has been in sync with all leaders since it registered last. Whoever stops nodes one after the other waits for
- * that. Once it has been, nothing counts that comes later: a node that fell behind is of no less use to clients, and if all were
- * to step aside at once for such a reason, there would be none. Thread-safe.
+ * Tells whether this node has joined all of its ISRs since its latest registration. A rolling restart waits for that.
+ *
+ * <p>The node then stays ready even if it falls behind. It is still useful to clients, and otherwise all nodes could
+ * become unready at once. Thread-safe.
  */
 public final class IsrReadiness {
 
@@ -23,12 +24,12 @@ public final class IsrReadiness {
     private final Supplier<MetadataImage> image;
     private final LongSupplier brokerEpoch;
     private final Predicate<PartitionId> offline;
-    /** The registration under which it had caught up. */
+    /** The broker epoch under which the node became ready. */
     private volatile long readyEpoch = NEVER;
 
     /**
-     * @param brokerEpoch of the node's present registration
-     * @param offline whether this node's replica failed. What the metadata says of that may be of the process before
+     * @param brokerEpoch the epoch of the node's current registration
+     * @param offline whether a local replica has failed. The metadata may still show the state of the previous process
      */
     public IsrReadiness(
             int nodeId, Supplier<MetadataImage> image, LongSupplier brokerEpoch, Predicate<PartitionId> offline) {
@@ -38,22 +39,22 @@ public final class IsrReadiness {
         this.offline = offline;
     }
 
-    /** What the node still has to catch up with, in one sentence; null if nothing. Looks at every partition until then. */
+    /** Returns why the node is not ready, or null if it is. Scans all partitions until the node is ready. */
     public @Nullable String notReadyReason() {
         long registration = brokerEpoch.getAsLong();
         if (readyEpoch == registration) {
             return null;
         }
-        MetadataImage now = image.get();
-        NodeInfo self = now.node(nodeId);
+        MetadataImage current = image.get();
+        NodeInfo self = current.node(nodeId);
         if (self == null || self.brokerEpoch() != registration) {
             return "the metadata does not show this node's registration yet";
         }
         int behind = 0;
         String first = "";
-        for (TopicInfo topic : now.topics()) {
+        for (TopicInfo topic : current.topics()) {
             for (PartitionInfo partition : topic.partitions()) {
-                if (isBehind(now, partition) && !offline.test(new PartitionId(topic.id(), partition.index()))) {
+                if (isBehind(current, partition) && !offline.test(new PartitionId(topic.id(), partition.index()))) {
                     first = behind == 0
                             ? topic.name() + "-" + partition.index() + ", which node " + partition.leader() + " leads"
                             : first;
@@ -69,17 +70,17 @@ public final class IsrReadiness {
     }
 
     /**
-     * Not where nobody serves what is to be caught up with: it may be this node for which the others wait to be started. Nor where
-     * a reassignment brings the replica here, which takes away nothing that is there. A replica that is offline does not count either:
-     * it waits for an operator, and everything else that the node has is served meanwhile.
+     * Ignores a partition without a serving leader, because a rolling restart may start that leader only after this
+     * node. Ignores a replica that a reassignment is adding, because the partition does not depend on it yet. The
+     * caller ignores offline replicas, which wait for an operator.
      */
-    private boolean isBehind(MetadataImage now, PartitionInfo partition) {
+    private boolean isBehind(MetadataImage current, PartitionInfo partition) {
         if (!partition.replicas().contains(nodeId)
                 || partition.inSyncReplicas().contains(nodeId)
                 || partition.addingReplicas().contains(nodeId)) {
             return false;
         }
-        NodeInfo leader = now.node(partition.leader());
+        NodeInfo leader = current.node(partition.leader());
         return leader != null && leader.isServing();
     }
 }

@@ -19,9 +19,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has seen of the metadata, kept in a small file of its data directory. It is written before the node acts on a
- * new version: a leader that confirms without a replica which left the in-sync ones must remember, whatever happens to it, that
- * there is a version in which it did. Thread-safe; waits for the disk where there is a new version, which is rarely.
+ * The file {@code metadata-seen}, which holds the newest metadata position that this node has seen.
+ *
+ * <p>It is written before the node acts on a new version. For example, a leader that acknowledges records after an ISR
+ * shrink must remember that version even after a crash. Thread-safe; blocks on the disk for each new version.
  */
 public final class LastSeenMetadataFile implements LastSeenMetadata {
 
@@ -35,7 +36,7 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     private final Disk disk;
     private final Path file;
     private volatile @Nullable TimelinePosition latest;
-    /** As the file has them. */
+    /** The node ids in the file. */
     private volatile Set<Integer> storedNodes;
 
     private final boolean wasSnapshotMaintained;
@@ -48,16 +49,16 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
             Disk disk,
             Path file,
             @Nullable TimelinePosition latest,
-            Set<Integer> noted,
+            Set<Integer> storedNodes,
             boolean wasSnapshotMaintained) {
         this.disk = disk;
         this.file = file;
         this.latest = latest;
-        this.storedNodes = noted;
+        this.storedNodes = storedNodes;
         this.wasSnapshotMaintained = wasSnapshotMaintained;
     }
 
-    /** Reads what earlier processes have seen. {@code directory} is the data directory, locked by this one. */
+    /** Reads the file of the previous process. The caller holds the lock of the data directory. */
     public static LastSeenMetadataFile open(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         try {
@@ -100,14 +101,16 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
                 .collect(Collectors.toSet());
     }
 
-    private String format(TimelinePosition mark, Set<Integer> nodes) {
+    private String format(TimelinePosition position, Set<Integer> nodes) {
         String ids = nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
-        return "version=1\ncluster.id=" + mark.clusterId() + "\nhistory=" + mark.timeline() + "\nmetadata.version="
-                + mark.version() + "\nchange=" + mark.changeId() + "\nnodes=" + ids + "\n" + SNAPSHOT_MAINTAINED + "="
+        return "version=1\ncluster.id=" + position.clusterId() + "\nhistory=" + position.timeline()
+                + "\nmetadata.version="
+                + position.version() + "\nchange=" + position.changeId() + "\nnodes=" + ids + "\n" + SNAPSHOT_MAINTAINED
+                + "="
                 + snapshotMaintained + "\n";
     }
 
-    /** From now on {@link #image} is what {@code followed} gives. */
+    /** Sets the source of {@link #image}. */
     public void follow(Supplier<MetadataImage> followed) {
         image = followed;
     }
@@ -122,7 +125,9 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
         return image.get();
     }
 
-    /** While partitions recover the metadata may lack nodes that have records, and at the start it is not there yet. */
+    /**
+     * Adds the stored ids before the first image, and during a recovery, when the image may lack nodes with records.
+     */
     @Override
     public Set<Integer> nodes() {
         MetadataImage followed = image.get();
@@ -134,13 +139,13 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     }
 
     @Override
-    public synchronized void advanceTo(TimelinePosition mark) {
+    public synchronized void advanceTo(TimelinePosition position) {
         TimelinePosition before = latest;
-        // Answers overtake each other. A new history begins with greater versions than any before.
-        if (before != null && mark.version() <= before.version()) {
+        // Responses can arrive out of order. A new timeline starts above all earlier versions.
+        if (before != null && position.version() <= before.version()) {
             return;
         }
-        write(mark);
+        write(position);
     }
 
     /** Whether the process that last wrote the file also kept the directory's metadata snapshot up to date. */
@@ -150,24 +155,24 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
 
     /** Records whether this process's latest attempt to write the metadata snapshot succeeded. */
     public synchronized void setSnapshotMaintained(boolean maintained) {
-        TimelinePosition mark = latest;
+        TimelinePosition position = latest;
         boolean changed = snapshotMaintained != maintained;
         snapshotMaintained = maintained;
-        if (changed && mark != null) {
-            write(mark);
+        if (changed && position != null) {
+            write(position);
         }
     }
 
-    private void write(TimelinePosition mark) {
+    private void write(TimelinePosition position) {
         Set<Integer> nodes = nodes();
         try {
-            disk.replace(file, format(mark, nodes).getBytes(StandardCharsets.UTF_8));
+            disk.replace(file, format(position, nodes).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // Metadata must be followed on a full disk, too, or no topic could be deleted. This process remembers all
-            // the same.
-            LOG.log(System.Logger.Level.WARNING, "Cannot note which metadata was seen in {0}: {1}", file, e.toString());
+            // The node must follow the metadata on a full disk too, or no topic could be deleted. The position stays in
+            // memory.
+            LOG.log(System.Logger.Level.WARNING, "Cannot record the metadata version in {0}: {1}", file, e.toString());
         }
         storedNodes = nodes;
-        latest = mark;
+        latest = position;
     }
 }

@@ -12,29 +12,29 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node's lease: renews it every quarter of its time to live, with one renewal under way at a time, and measures
- * it from before the request was sent, so that the node always thinks it shorter than the store does. Thread-safe;
- * never blocks.
+ * Renews the lease of one registration 4 times per lease period, with one renewal in flight at a time. It measures the
+ * lease from before the request was sent, so the lease ends earlier here than in the store. Thread-safe and
+ * non-blocking.
  */
 public final class LeaseRenewer {
 
-    /** Told of each change once, on the scheduler's or the store's thread; must not block. */
+    /** Receives each change once, on the scheduler's or the store's thread. Must not block. */
     public interface Listener {
 
-        /** The lease ran out because the store did not answer in time; renewing goes on. */
+        /** The lease expired because the store did not respond in time. Renewals continue. */
         void onExpired(@Nullable Throwable lastFailure);
 
-        /** A lapsed lease was confirmed again, {@code outage} after it had lapsed. */
+        /** An expired lease was renewed, {@code outage} after it expired. */
         void onRestored(Duration outage);
 
         /**
-         * The registration is over. Nothing is renewed any more.
+         * The registration has ended, and renewals stop.
          *
-         * @param how {@link LeaseRenewal#FENCED} or {@link LeaseRenewal#REPLACED}
+         * @param reason {@link LeaseRenewal#FENCED} or {@link LeaseRenewal#REPLACED}
          */
-        void onEnded(LeaseRenewal how);
+        void onEnded(LeaseRenewal reason);
 
-        /** The store has answered a renewal, or not in time; of every one. */
+        /** Called after every renewal, whether it succeeded or not. */
         default void onRenewal(boolean confirmed) {}
     }
 
@@ -48,17 +48,17 @@ public final class LeaseRenewer {
     private final AtomicReference<LeaseState> state;
     private final AtomicBoolean renewing = new AtomicBoolean();
     private volatile long confirmedAtNanos;
-    /** Since when no renewal has failed or taken long. */
+    /** The start of the current run of timely renewals. */
     private volatile long steadySinceNanos;
 
     private volatile @Nullable Throwable lastFailure;
     private volatile boolean closed;
 
     /**
-     * For a lease that a registration just gave.
+     * Creates the renewer for a new registration.
      *
-     * @param askedAtNanos monotonic time before the registration was sent
-     * @param ttl how long a renewal holds; the registration asked for the same
+     * @param requestedAtNanos the monotonic time before the registration was sent
+     * @param ttl the lease period, as in the registration
      */
     public LeaseRenewer(
             MetadataStore store,
@@ -67,7 +67,7 @@ public final class LeaseRenewer {
             int nodeId,
             long brokerEpoch,
             Duration ttl,
-            long askedAtNanos,
+            long requestedAtNanos,
             Listener listener) {
         this.store = store;
         this.clock = clock;
@@ -76,18 +76,18 @@ public final class LeaseRenewer {
         this.brokerEpoch = brokerEpoch;
         this.ttl = ttl;
         this.listener = listener;
-        this.confirmedAtNanos = askedAtNanos;
-        this.steadySinceNanos = askedAtNanos;
-        this.state = new AtomicReference<>(new LeaseState.Held(askedAtNanos + ttl.toNanos()));
+        this.confirmedAtNanos = requestedAtNanos;
+        this.steadySinceNanos = requestedAtNanos;
+        this.state = new AtomicReference<>(new LeaseState.Held(requestedAtNanos + ttl.toNanos()));
     }
 
-    /** Begins to renew; at once where the registration has taken as long as a renewal may wait. Call once. */
+    /** Starts the renewals, at once if the registration took a whole interval. Call once. */
     public void start() {
         long waitedNanos = clock.monotonicNanos() - confirmedAtNanos;
         scheduler.schedule(interval().minusNanos(waitedNanos), this::tick);
     }
 
-    /** Stops renewing; what is under way may still be answered, unheard. */
+    /** Stops the renewals, and ignores the response to one in flight. */
     public void close() {
         closed = true;
     }
@@ -98,29 +98,29 @@ public final class LeaseRenewer {
     }
 
     /**
-     * Whether PostgreSQL has confirmed the lease again and again for the time of a whole one. Only then is another node, whose
-     * lease has lapsed, to blame for it itself: nobody is deposed because PostgreSQL was away.
+     * Whether renewals have been timely for a whole lease period. Only then may this node fence others, because an
+     * outage of the store would also have expired their leases.
      */
     public boolean isSteady() {
         long now = clock.monotonicNanos();
         return isHeld() && now - steadySinceNanos >= ttl.toNanos() && now - confirmedAtNanos <= maxRenewalGapNanos();
     }
 
-    /** Between two confirmations as long as all is well, with as much again to spare. */
+    /** Twice the renewal interval. */
     private long maxRenewalGapNanos() {
         return ttl.toNanos() / 2;
     }
 
-    /** How long ago the last renewal was sent that was confirmed, or the registration. */
+    /** The time since the last confirmed renewal, or the registration, was sent. */
     Duration age() {
         LeaseState now = state();
         long until = now instanceof LeaseState.Held held
                 ? held.untilNanos()
-                : now instanceof LeaseState.Expired lapsed ? lapsed.sinceNanos() : confirmedAtNanos + ttl.toNanos();
+                : now instanceof LeaseState.Expired expired ? expired.sinceNanos() : confirmedAtNanos + ttl.toNanos();
         return ttl.plusNanos(clock.monotonicNanos() - until);
     }
 
-    /** As of the last tick or answer; ask {@link #isHeld} for this moment. */
+    /** The state at the last tick or response. {@link #isHeld} also checks the clock. */
     public LeaseState state() {
         return Objects.requireNonNull(state.get());
     }
@@ -139,7 +139,7 @@ public final class LeaseRenewer {
         if (isOver()) {
             return;
         }
-        // First, so that nothing that is thrown here ends the renewing.
+        // Schedule first, so that an exception below cannot end the renewals.
         scheduler.schedule(interval(), this::tick);
         checkExpiry();
         if (renewing.compareAndSet(false, true)) {
@@ -149,21 +149,21 @@ public final class LeaseRenewer {
 
     private void renew() {
         long sentAtNanos = clock.monotonicNanos();
-        StoreCalls.call(() -> store.renewLease(nodeId, brokerEpoch, ttl)).whenComplete((answer, failure) -> {
+        StoreCalls.call(() -> store.renewLease(nodeId, brokerEpoch, ttl)).whenComplete((response, failure) -> {
             renewing.set(false);
             if (isOver()) {
                 return;
             }
-            listener.onRenewal(answer == LeaseRenewal.CONFIRMED);
+            listener.onRenewal(response == LeaseRenewal.CONFIRMED);
             if (failure != null) {
                 lastFailure = failure;
                 steadySinceNanos = clock.monotonicNanos();
                 checkExpiry();
-            } else if (answer == LeaseRenewal.CONFIRMED) {
+            } else if (response == LeaseRenewal.CONFIRMED) {
                 confirm(sentAtNanos + ttl.toNanos());
             } else {
-                state.set(new LeaseState.Ended(answer));
-                listener.onEnded(answer);
+                state.set(new LeaseState.Ended(response));
+                listener.onEnded(response);
             }
         });
     }
@@ -176,10 +176,10 @@ public final class LeaseRenewer {
         confirmedAtNanos = now;
         LeaseState before = state.getAndSet(new LeaseState.Held(untilNanos));
         lastFailure = null;
-        if (before instanceof LeaseState.Expired lapsed) {
-            listener.onRestored(Duration.ofNanos(clock.monotonicNanos() - lapsed.sinceNanos()));
+        if (before instanceof LeaseState.Expired expired) {
+            listener.onRestored(Duration.ofNanos(clock.monotonicNanos() - expired.sinceNanos()));
         }
-        // The answer itself may have taken longer than the lease.
+        // The response itself may have taken longer than the lease.
         checkExpiry();
     }
 

@@ -2,20 +2,20 @@ package io.rowlock.broker.cluster.membership;
 
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 
-/** Where a node's lease stands, by its own monotonic clock. */
+/** The state of this node's lease, by its own monotonic clock. */
 public sealed interface LeaseState {
 
-    /** Confirmed: nobody else can have the node id before {@code untilNanos}. */
+    /** The lease is confirmed. No other directory can take the node id before {@code untilNanos}. */
     record Held(long untilNanos) implements LeaseState {}
 
     /**
-     * Not confirmed since {@code sinceNanos}, because the store does not answer. The node goes on: epochs, not the lease,
-     * give safety, and the lease comes back with the store unless the node was deposed meanwhile.
+     * The lease expired at {@code sinceNanos}, because the store does not respond. The node continues to serve, since
+     * epochs provide safety. The next successful renewal restores the lease, unless the node was fenced.
      */
     record Expired(long sinceNanos) implements LeaseState {}
 
     /**
-     * That registration is over, and never comes back.
+     * The registration has ended for good.
      *
      * @param reason {@link LeaseRenewal#FENCED} or {@link LeaseRenewal#REPLACED}
      */

@@ -20,28 +20,29 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process as a member of its cluster: registers it, keeps its lease, and registers it anew when it was deposed, so that
- * a node that was paused or cut off comes back by itself. Whoever needs the broker epoch asks here each time, because it
- * changes with every registration. Thread-safe, never blocks.
+ * This node's membership in the cluster, like Kafka's {@code BrokerLifecycleManager}. It registers the node, renews its
+ * lease, and registers again after fencing, so a paused or disconnected node rejoins by itself.
+ *
+ * <p>Do not cache the broker epoch, because each registration changes it. Thread-safe and non-blocking.
  */
 public final class Membership {
 
-    /** Told on the scheduler's or the store's thread; must not block. */
+    /** Called on the scheduler's or the store's thread. Must not block. */
     public interface Listener {
 
-        /** The lease ran out because the store did not answer in time; renewing goes on. */
+        /** The lease expired because the store did not respond in time. Renewals continue. */
         void onLeaseExpired(@Nullable Throwable lastFailure);
 
-        /** A lapsed lease was confirmed again, {@code outage} after it had lapsed. */
+        /** An expired lease was renewed, {@code outage} after it expired. */
         void onLeaseRestored(Duration outage);
 
-        /** Others deposed this node under {@code brokerEpoch}, and it begins to register anew. */
+        /** The registration {@code brokerEpoch} was fenced, and the node starts to register again. */
         void onFenced(long brokerEpoch);
 
-        /** It is a member again, {@code absence} after it heard that it was not. */
+        /** The node has registered again, {@code absence} after it learned that it was fenced. */
         void onRejoined(RegistrationResult.Registered registered, Duration absence);
 
-        /** Somebody else has the node id. Nothing is tried any more: the process must end. */
+        /** Another process has the node id. This process must exit. */
         void onReplaced();
     }
 
@@ -57,7 +58,7 @@ public final class Membership {
     private final @Nullable BrokerEpochFile epochFile;
     private final Listener listener;
     private final OutageLogger outage;
-    /** Found out by this process, which no registration has been told of for certain. */
+    /** Set from the detection of an older copy of the directory until a registration has reported it. */
     private volatile boolean olderCopy;
     /** The directory's last broker epoch, while the cluster knows this node with another directory. */
     private volatile long returningFrom = NodeRegistration.UNKNOWN_EPOCH;
@@ -71,64 +72,65 @@ public final class Membership {
     private volatile boolean closed;
     private volatile boolean shuttingDown;
 
-    /** Of a node whose data directory nobody puts back to an older copy; see the other constructor. */
+    /** Creates a membership that does not detect an older copy of the data directory. */
     public Membership(MetadataStore store, Clock clock, Scheduler scheduler, NodeRegistration node, Listener listener) {
         this(store, clock, scheduler, node, null, listener);
     }
 
     /**
-     * @param node as it registers first; later registrations have all that this process acknowledged
-     * @param directory notes each registration, on the thread on which the store answers
+     * @param node the first registration. Later ones report no lost data, because the process has not restarted
+     * @param epochFile records each registration, on the thread that completes the store call
      */
     public Membership(
             MetadataStore store,
             Clock clock,
             Scheduler scheduler,
             NodeRegistration node,
-            @Nullable BrokerEpochFile directory,
+            @Nullable BrokerEpochFile epochFile,
             Listener listener) {
         this.store = store;
         this.clock = clock;
         this.scheduler = scheduler;
         this.node = node;
-        this.epochFile = directory;
+        this.epochFile = epochFile;
         this.listener = listener;
         this.outage = new OutageLogger(clock, LOG, "The registration of node " + node.nodeId());
     }
 
     /**
-     * Registers this process for the first time and begins to keep its lease. One attempt: whoever starts the node decides how
-     * often. After {@link RegistrationResult.HeldByOther} or a failure it may be called again. Before that, it only waits for
-     * the answer that is awaited already: of two registrations under way nobody knows which one comes later and holds.
+     * Makes one attempt at the first registration, and starts the lease renewals. It may be called again after a
+     * failure or {@link RegistrationResult.HeldByOther}. A call during an attempt returns that attempt, because two
+     * concurrent registrations could commit in either order.
      */
     public synchronized CompletionStage<RegistrationResult> join() {
-        CompletableFuture<RegistrationResult> awaited = joining;
-        if (awaited != null && !awaited.isDone()) {
-            return awaited;
+        CompletableFuture<RegistrationResult> inFlight = joining;
+        if (inFlight != null && !inFlight.isDone()) {
+            return inFlight;
         }
-        CompletableFuture<RegistrationResult> asked = checkForOlderCopy()
-                .thenCompose(looked -> register(olderCopy ? node.asOlderCopy() : node.returningFrom(returningFrom)))
+        CompletableFuture<RegistrationResult> attempt = checkForOlderCopy()
+                .thenCompose(checked -> register(olderCopy ? node.asOlderCopy() : node.returningFrom(returningFrom)))
                 .toCompletableFuture();
-        joining = asked;
-        return asked;
+        joining = attempt;
+        return attempt;
     }
 
-    /** Before the first registration, which makes all directories look as old as the cluster. */
+    /** Must run before the first registration, which overwrites the broker epoch that it compares. */
     private CompletionStage<Void> checkForOlderCopy() {
-        BrokerEpochFile noted = epochFile;
-        if (olderCopy || isReturning() || noted == null || !noted.isKnown()) {
+        BrokerEpochFile file = epochFile;
+        if (olderCopy || isReturning() || file == null || !file.isKnown()) {
             return CompletableFuture.completedFuture(null);
         }
         return store.changesSince(0).thenAccept(all -> {
             if (all.nodes().stream().anyMatch(known -> known.id() == node.nodeId() && !isThisDirectory(known))) {
                 // Only the store can tell whether this is an older copy of the directory that left.
-                returningFrom = noted.last();
-            } else if (all.nodes().stream().anyMatch(known -> isThisDirectory(known) && noted.isOlderThan(known))) {
+                returningFrom = file.last();
+            } else if (all.nodes().stream().anyMatch(known -> isThisDirectory(known) && file.isOlderThan(known))) {
                 olderCopy = true;
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "The data directory of node {0} is an older copy of itself: it lacks what came since, and gets that from"
-                                + " the other replicas. Where there is no other in sync, nobody leads until an operator says who.",
+                        "The data directory of node {0} was restored from an older copy. The node fetches the missing"
+                                + " records from other replicas. A partition without another in-sync replica has no"
+                                + " leader until you run an unclean election.",
                         Integer.toString(node.nodeId()));
             }
         });
@@ -143,48 +145,48 @@ public final class Membership {
     }
 
     private CompletionStage<RegistrationResult> register(NodeRegistration registration) {
-        BrokerEpochFile noted = epochFile;
+        BrokerEpochFile file = epochFile;
         try {
-            // An older copy stays one until the store has heard of it, whatever becomes of this process.
-            if (noted != null && !olderCopy && !isReturning()) {
-                noted.delete();
+            // An older copy retains its file until the store has confirmed, so that a crash cannot hide it.
+            if (file != null && !olderCopy && !isReturning()) {
+                file.delete();
             }
         } catch (UncheckedIOException e) {
             return CompletableFuture.failedFuture(e);
         }
-        long askedAt = clock.monotonicNanos();
+        long requestedAt = clock.monotonicNanos();
         return StoreCalls.call(() -> store.register(registration)).thenApply(result -> {
             if (result instanceof RegistrationResult.Registered registered) {
                 olderCopy = false;
                 returningFrom = NodeRegistration.UNKNOWN_EPOCH;
-                // First of all: the lease runs already, and a slow disk takes longer than that.
-                begin(registered, askedAt);
-                if (noted != null) {
-                    noted.write(registered.brokerEpoch());
+                // Start the renewals first. The lease is already running, and a slow disk could outlast it.
+                begin(registered, requestedAt);
+                if (file != null) {
+                    file.write(registered.brokerEpoch());
                 }
             }
             return result;
         });
     }
 
-    private void begin(RegistrationResult.Registered registered, long askedAt) {
-        LeaseRenewer keeper = new LeaseRenewer(
+    private void begin(RegistrationResult.Registered registered, long requestedAt) {
+        LeaseRenewer renewer = new LeaseRenewer(
                 store,
                 clock,
                 scheduler,
                 node.nodeId(),
                 registered.brokerEpoch(),
                 node.leaseTtl(),
-                askedAt,
+                requestedAt,
                 new LeaseListener(registered.brokerEpoch()));
         Registration before = latestRegistration;
         if (before != null) {
-            // It would hear of this registration, and take it for another process's.
+            // The old renewer would take this registration for that of another process.
             before.lease().close();
         }
-        latestRegistration = new Registration(registered, keeper);
+        latestRegistration = new Registration(registered, renewer);
         if (!closed) {
-            keeper.start();
+            renewer.start();
         }
     }
 
@@ -199,7 +201,7 @@ public final class Membership {
                 return;
             }
             if (failure != null) {
-                // Of unknown outcome: the same directory takes its id once more, under one more broker epoch.
+                // The outcome is unknown. A retry is safe, and only uses one more broker epoch.
                 outage.failed(failure);
                 scheduler.schedule(retryBackoff(), () -> rejoin(sinceNanos));
             } else if (result instanceof RegistrationResult.Registered registered) {
@@ -215,70 +217,70 @@ public final class Membership {
         return node.leaseTtl().dividedBy(4);
     }
 
-    /** For how long a lease runs that is not renewed. */
+    /** The lease period. */
     public Duration leaseTtl() {
         return node.leaseTtl();
     }
 
-    /** This node. */
     public int nodeId() {
         return node.nodeId();
     }
 
-    /** The latest registration of this process; after {@link #join} succeeded. */
+    /** The latest registration. Requires a successful {@link #join}. */
     public RegistrationResult.Registered registered() {
         return current().registered();
     }
 
-    /** Of the latest registration, which others may have deposed meanwhile; after {@link #join} succeeded. */
+    /** The epoch of the latest registration, which may have been fenced since. Requires a successful {@link #join}. */
     public long brokerEpoch() {
         return registered().brokerEpoch();
     }
 
     /** Whether the lease is confirmed at this moment. */
     public boolean isHeld() {
-        Registration now = latestRegistration;
-        return now != null && now.lease().isHeld();
+        Registration latest = latestRegistration;
+        return latest != null && latest.lease().isHeld();
     }
 
     /** Whether the registration with that broker epoch is the latest, and its lease is confirmed at this moment. Any thread. */
     public boolean isHeldUnder(long brokerEpoch) {
-        Registration now = latestRegistration;
-        return now != null
-                && now.registered().brokerEpoch() == brokerEpoch
-                && now.lease().isHeld();
+        Registration latest = latestRegistration;
+        return latest != null
+                && latest.registered().brokerEpoch() == brokerEpoch
+                && latest.lease().isHeld();
     }
 
-    /** Whether this node may depose others at this moment; see {@link LeaseRenewer#isSteady()}. */
+    /** Whether this node may fence others now; see {@link LeaseRenewer#isSteady()}. */
     public boolean isSteady() {
-        Registration now = latestRegistration;
-        return now != null && now.lease().isSteady();
+        Registration latest = latestRegistration;
+        return latest != null && latest.lease().isSteady();
     }
 
-    /** Where the lease of the latest registration stands; after {@link #join} succeeded. */
+    /** The state of the latest registration's lease. Requires a successful {@link #join}. */
     public LeaseState lease() {
         return current().lease().state();
     }
 
-    /** Says for how long the lease has been lapsed, and why; null unless it has lapsed. */
+    /** Describes when and why the lease expired; null unless it has expired. */
     public @Nullable String describeExpiry() {
-        Registration now = latestRegistration;
-        if (now == null || !(now.lease().state() instanceof LeaseState.Expired lapsed)) {
+        Registration latest = latestRegistration;
+        if (latest == null || !(latest.lease().state() instanceof LeaseState.Expired expired)) {
             return null;
         }
-        Throwable failure = now.lease().lastFailure();
-        return "The lease of node " + node.nodeId() + " lapsed "
-                + Duration.ofNanos(clock.monotonicNanos() - lapsed.sinceNanos()).toSeconds()
+        Throwable failure = latest.lease().lastFailure();
+        return "The lease of node " + node.nodeId() + " expired "
+                + Duration.ofNanos(clock.monotonicNanos() - expired.sinceNanos())
+                        .toSeconds()
                 + " s ago, so offset commits, elections and topic changes wait. Cause: "
                 + (failure == null ? "no response to the renewal" : OutageLogger.reason(failure));
     }
 
-    /** Tells how the lease fares; nothing before {@link #join} succeeded. */
+    /** Reports the lease metrics, once {@link #join} has succeeded. */
     public void read(MetricSink sink) {
-        Registration now = latestRegistration;
-        if (now != null) {
-            sink.value(BrokerMetrics.LEASE_HELD, now.lease().isHeld() ? 1 : 0);
-            sink.value(BrokerMetrics.LEASE_AGE, now.lease().age().toMillis() / 1e3);
+        Registration latest = latestRegistration;
+        if (latest != null) {
+            sink.value(BrokerMetrics.LEASE_HELD, latest.lease().isHeld() ? 1 : 0);
+            sink.value(BrokerMetrics.LEASE_AGE, latest.lease().age().toMillis() / 1e3);
             sink.value(BrokerMetrics.LEASE_RENEWALS, renewals.sum(), "confirmed");
             sink.value(BrokerMetrics.LEASE_RENEWALS, failedRenewals.sum(), "failed");
         }
@@ -289,32 +291,32 @@ public final class Membership {
     }
 
     /**
-     * A stop by plan has begun: the lease is kept on, but once others depose this node it is a member no more, since it would be
-     * given leaderships that it cannot serve, under a broker epoch that the directory does not note.
+     * Marks the start of a controlled shutdown. Renewals continue, but a fenced node no longer registers again. It
+     * would get leaderships that it cannot serve, under a broker epoch that the directory does not record.
      */
     public void beginShutdown() {
         shuttingDown = true;
     }
 
-    /** Keeps the lease no longer, which then runs out unless it is {@linkplain #leave given back}. */
+    /** Stops the renewals. The lease then expires, unless it is {@linkplain #leave released}. */
     public void close() {
         closed = true;
-        Registration now = latestRegistration;
-        if (now != null) {
-            now.lease().close();
+        Registration latest = latestRegistration;
+        if (latest != null) {
+            latest.lease().close();
         }
     }
 
-    /** Gives the lease back, at the end of a stop by plan; what the node still leads goes to others. */
+    /** Releases the lease at the end of a controlled shutdown. Any remaining leaderships move to other nodes. */
     public CompletionStage<Void> leave() {
         close();
-        Registration now = latestRegistration;
-        return now == null
+        Registration latest = latestRegistration;
+        return latest == null
                 ? CompletableFuture.completedFuture(null)
-                : store.releaseLease(node.nodeId(), now.registered().brokerEpoch());
+                : store.releaseLease(node.nodeId(), latest.registered().brokerEpoch());
     }
 
-    /** Hears of one lease. */
+    /** Handles the lease events of one registration. */
     private final class LeaseListener implements LeaseRenewer.Listener {
 
         private final long brokerEpoch;
@@ -339,11 +341,10 @@ public final class Membership {
         }
 
         @Override
-        public void onEnded(LeaseRenewal how) {
-            if (how == LeaseRenewal.REPLACED) {
-                // Not by a late try of this process: the store takes one registration after the other. To take the id
-                // back from a
-                // process on a copy of this directory would only have that one do the same, without end.
+        public void onEnded(LeaseRenewal reason) {
+            if (reason == LeaseRenewal.REPLACED) {
+                // This cannot be a late retry of this process, because the store orders registrations. Do not take the
+                // id back: a process on a copy of this directory would do the same, forever.
                 listener.onReplaced();
             } else if (!shuttingDown) {
                 listener.onFenced(brokerEpoch);

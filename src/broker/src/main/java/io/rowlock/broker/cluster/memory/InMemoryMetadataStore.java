@@ -93,9 +93,9 @@ public final class InMemoryMetadataStore extends StateMachineStore {
         rows.nextProducerId = lastBrokerEpoch << PRODUCER_IDS_BITS;
     }
 
-    private InMemoryMetadataStore(Shared shared, LastSeenMetadata witness) {
+    private InMemoryMetadataStore(Shared shared, LastSeenMetadata lastSeen) {
         this.shared = shared;
-        this.lastSeen = witness;
+        this.lastSeen = lastSeen;
     }
 
     private static String randomClusterId(RandomSource random) {
@@ -291,11 +291,11 @@ public final class InMemoryMetadataStore extends StateMachineStore {
             TimelinePosition seen = lastSeen.latest();
             if (seen != null) {
                 InMemoryRows rows = shared.rows;
-                RollbackCheck standing = new RollbackCheck(
+                RollbackCheck check = new RollbackCheck(
                         currentPosition(),
                         rows.changeIds.get(seen.version()),
                         seen.timeline().equals(rows.timeline) || rows.formerTimelines.contains(seen.timeline()));
-                commit(tx -> RestoreRules.reconcile(tx, seen, standing, lastSeen));
+                commit(tx -> RestoreRules.reconcile(tx, seen, check, lastSeen));
             }
             T result = work.get();
             lastSeen.advanceTo(currentPosition());

@@ -175,7 +175,7 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
 
     @Override
     public void write(TimelineStarted change) {
-        change.ended().forEach(mark -> rows.formerTimelines.add(mark.timeline()));
+        change.ended().forEach(position -> rows.formerTimelines.add(position.timeline()));
         rows.timeline = newId.get();
         rows.changes.clear();
         rows.changeIds.clear();

@@ -1,4 +1,4 @@
-/** TODO */
+/** The in-memory metadata store, for tests, simulations and embedded brokers. */
 @NullMarked
 package io.rowlock.broker.cluster.memory;
 

@@ -16,7 +16,7 @@ import java.util.function.IntPredicate;
 /** Ends registrations, by fencing or by controlled shutdown, and moves the leaderships of those nodes. */
 final class FencingRules {
 
-    /** The outcome of the reports that a peer rejects connections. */
+    /** The outcome of the reports that a peer refuses connections. */
     enum Verdict {
         NOT_DUE,
         /** Enough live nodes have reported it since it last renewed its lease. */
@@ -35,27 +35,27 @@ final class FencingRules {
         }
         // After the clock went back, the caller is steady again one lease later. Every live node has renewed by then.
         boolean renewedOnThisClock = now - own.renewedAtNanos() >= 0;
-        Set<Integer> lapsed = nodes.serving();
-        lapsed.removeIf(id -> {
+        Set<Integer> expired = nodes.serving();
+        expired.removeIf(id -> {
             Lease lease = nodes.leases().get(id);
             return lease == null || (lease.isValid(now) && !(renewedOnThisClock && lease.isFromTheFuture(now)));
         });
-        return lapsed;
+        return expired;
     }
 
     static Set<Integer> fenceExpired(MetadataTransaction tx, int caller, long callerEpoch) {
         // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
         Set<Integer> locked = tx.read().tryLockLeases(expired(tx.read().nodes(), caller, callerEpoch));
         Nodes nodes = tx.read().nodes();
-        Set<Integer> lapsed = expired(nodes, caller, callerEpoch);
-        lapsed.retainAll(locked);
-        if (!lapsed.isEmpty()) {
-            fence(tx, nodes, lapsed, caller, FencingRecorded.Cause.LEASE);
+        Set<Integer> expired = expired(nodes, caller, callerEpoch);
+        expired.retainAll(locked);
+        if (!expired.isEmpty()) {
+            fence(tx, nodes, expired, caller, FencingRecorded.Cause.LEASE);
         }
-        return lapsed;
+        return expired;
     }
 
-    /** Stores the report of a rejected connection, if it is valid. */
+    /** Stores the report of a refused connection, if it is valid. */
     static void reportRefusal(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
         Nodes nodes = tx.read().nodes();
         PeerReport report = new PeerReport(reporter, reporterEpoch, peer, peerEpoch, Set.of(), nodes.nowNanos());

@@ -30,15 +30,15 @@ final class IsolationRules {
 
     /** Returns the number of partitions that get another leader. */
     static int moveLeaders(MetadataTransaction tx, int peer) {
-        LeaderIsolation silence = current(tx, tx.read().nodes()).get(peer);
-        if (silence == null || !silence.anyReportersConnected()) {
+        LeaderIsolation isolation = current(tx, tx.read().nodes()).get(peer);
+        if (isolation == null || !isolation.anyReportersConnected()) {
             return 0;
         }
         return tx.update(
                 tx.read()
                         .partitionsLedBy(
-                                peer, silence.reachableByReporter().keySet(), LeaderIsolation.CONNECTED_REPLICAS_MIN),
-                (id, row) -> row.with(silence.moveLeadership(row.info())));
+                                peer, isolation.reachableByReporter().keySet(), LeaderIsolation.CONNECTED_REPLICAS_MIN),
+                (id, row) -> row.with(isolation.moveLeadership(row.info())));
     }
 
     /** The reports that count at this moment, by unreachable node. */
@@ -51,8 +51,8 @@ final class IsolationRules {
                         .put(report.reporter(), report.reachable());
             }
         }
-        Map<Integer, LeaderIsolation> silences = new HashMap<>();
-        reporters.forEach((peer, reachable) -> silences.put(peer, new LeaderIsolation(peer, reachable)));
-        return silences;
+        Map<Integer, LeaderIsolation> isolations = new HashMap<>();
+        reporters.forEach((peer, reachable) -> isolations.put(peer, new LeaderIsolation(peer, reachable)));
+        return isolations;
     }
 }

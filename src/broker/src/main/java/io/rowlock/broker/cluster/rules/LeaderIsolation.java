@@ -6,37 +6,38 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What live nodes say of one that they do not hear, though it keeps its lease, as where the way between nodes alone is cut.
+ * The current reports about a leader that renews its lease but does not respond to its followers, as in a network
+ * partition.
  *
- * @param isolatedNode whom they do not hear
- * @param reachableByReporter whom each of them hears, by its node id
+ * @param reachableByReporter for each reporter, the nodes that respond to it
  */
 public record LeaderIsolation(int isolatedNode, Map<Integer, Set<Integer>> reachableByReporter) {
 
-    /** With fewer nobody is better off. */
+    /** A new leader must be connected to at least one follower, or moving the leadership gains nothing. */
     public static final int CONNECTED_REPLICAS_MIN = 2;
 
     public LeaderIsolation {
         reachableByReporter = Map.copyOf(reachableByReporter);
     }
 
-    /** Whether one of the witnesses hears another one: without that no partition gets another leader, and none has to be looked at. */
+    /** Whether any reporter reaches another one. If not, no leadership can move, and no partition has to be read. */
     public boolean anyReportersConnected() {
         return reachableByReporter.entrySet().stream()
                 .anyMatch(one -> one.getValue().stream()
-                        .anyMatch(heard -> !heard.equals(one.getKey()) && reachableByReporter.containsKey(heard)));
+                        .anyMatch(
+                                reached -> !reached.equals(one.getKey()) && reachableByReporter.containsKey(reached)));
     }
 
     /**
-     * The partition with another leader, if the silent one leads it, lacks followers to acknowledge anything to all, and another
-     * one has them; else the partition itself. The new leader is heard by as many as it takes, so that it does not lose the
-     * partition for the same reason; and it has everything that was acknowledged to all.
+     * Moves the leadership if the isolated node has too few followers for {@code acks=all} and another replica has
+     * enough. Otherwise returns {@code p}. The new leader has all acknowledged records, and enough replicas reach it
+     * that it will not lose the partition for the same reason.
      */
     public PartitionInfo moveLeadership(PartitionInfo p) {
-        // The leader may not have promised anything yet: it does so when it first changes the in-sync replicas.
-        int wanted = Math.max(CONNECTED_REPLICAS_MIN, p.elr().minIsr());
+        // The stored minimum is 1 until the leader first changes the ISR.
+        int required = Math.max(CONNECTED_REPLICAS_MIN, p.elr().minIsr());
         if (p.leader() != isolatedNode
-                || without(p.inSyncReplicas(), reachableByReporter.keySet()).size() >= wanted) {
+                || without(p.inSyncReplicas(), reachableByReporter.keySet()).size() >= required) {
             return p;
         }
         for (int candidate : p.replicas()) {
@@ -44,13 +45,13 @@ public record LeaderIsolation(int isolatedNode, Map<Integer, Set<Integer>> reach
             if (reachableByReporter.containsKey(candidate)
                     && !p.offlineReplicas().contains(candidate)
                     && (inSync || p.elr().replicas().contains(candidate))) {
-                List<Integer> together = replicasReaching(candidate, p.replicas());
-                if (together.size() >= wanted) {
+                List<Integer> connected = replicasReaching(candidate, p.replicas());
+                if (connected.size() >= required) {
                     return p.withLeader(
                             candidate,
                             inSync
                                     ? p.inSyncReplicas().stream()
-                                            .filter(together::contains)
+                                            .filter(connected::contains)
                                             .toList()
                                     : List.of(candidate));
                 }
@@ -63,7 +64,7 @@ public record LeaderIsolation(int isolatedNode, Map<Integer, Set<Integer>> reach
         return all.stream().filter(id -> !some.contains(id)).toList();
     }
 
-    /** Itself among them. */
+    /** Includes the candidate itself. */
     private List<Integer> replicasReaching(int candidate, List<Integer> replicas) {
         return replicas.stream()
                 .filter(id -> id == candidate

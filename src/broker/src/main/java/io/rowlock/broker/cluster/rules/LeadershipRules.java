@@ -63,9 +63,9 @@ final class LeadershipRules {
             return new Rejected(Reason.INELIGIBLE, p);
         }
         List<Integer> members = change.members().stream().map(Member::nodeId).toList();
-        PartitionInfo promised = p.withElr(p.elr().withMinIsr(change.minIsr()));
-        PartitionInfo moved = ReassignmentRules.tryComplete(promised, p.targetReplicas(), members, nodes);
-        return new Altered(moved != null ? moved : promised.withIsr(members));
+        PartitionInfo withMinIsr = p.withElr(p.elr().withMinIsr(change.minIsr()));
+        PartitionInfo reassigned = ReassignmentRules.tryComplete(withMinIsr, p.targetReplicas(), members, nodes);
+        return new Altered(reassigned != null ? reassigned : withMinIsr.withIsr(members));
     }
 
     private static boolean isEligible(Nodes nodes, Member member, PartitionInfo p) {
@@ -79,7 +79,7 @@ final class LeadershipRules {
             MetadataTransaction tx, ElectionType type, List<PartitionId> partitions) {
         Nodes nodes = tx.read().nodes();
         boolean preferred = type == ElectionType.PREFERRED;
-        Map<Integer, LeaderIsolation> silences = preferred ? IsolationRules.current(tx, nodes) : Map.of();
+        Map<Integer, LeaderIsolation> isolations = preferred ? IsolationRules.current(tx, nodes) : Map.of();
         Set<PartitionId> recovering = preferred ? Set.of() : tx.read().recovering(partitions);
         ElectionOutcome noCandidate =
                 preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;
@@ -94,7 +94,7 @@ final class LeadershipRules {
             // A recovering partition waits for its replicas' reports, so that no shorter log wins.
             PartitionInfo next = recovering.contains(id)
                     ? null
-                    : preferred ? electPreferred(nodes, silences, p) : electUnclean(nodes, row);
+                    : preferred ? electPreferred(nodes, isolations, p) : electUnclean(nodes, row);
             outcomes.put(id, next == null ? noCandidate : ElectionOutcome.ELECTED);
             return next == null ? row : row.with(next);
         });
@@ -102,24 +102,25 @@ final class LeadershipRules {
     }
 
     private static @Nullable PartitionInfo electPreferred(
-            Nodes nodes, Map<Integer, LeaderIsolation> silences, PartitionInfo p) {
+            Nodes nodes, Map<Integer, LeaderIsolation> isolations, PartitionInfo p) {
         int preferred = p.replicas().get(0);
         if (!p.inSyncReplicas().contains(preferred) || !canLead(nodes, preferred, p)) {
             return null;
         }
         PartitionInfo next = p.withLeader(preferred, p.inSyncReplicas());
         // A node that its followers cannot reach would lose the partition again at once.
-        LeaderIsolation silence = silences.get(preferred);
-        return silence == null || silence.moveLeadership(next).equals(next) ? next : null;
+        LeaderIsolation isolation = isolations.get(preferred);
+        return isolation == null || isolation.moveLeadership(next).equals(next) ? next : null;
     }
 
     /** Prefers the last ISR member. A replica that a reassignment is adding comes last, because it may be almost empty. */
     private static @Nullable PartitionInfo electUnclean(Nodes nodes, StoredPartition row) {
         PartitionInfo p = row.info();
-        List<Integer> lastInSync = p.inSyncReplicas().isEmpty() && p.replicas().contains(row.lastIsrMember())
-                ? List.of(row.lastIsrMember())
-                : List.of();
-        return Stream.of(lastInSync, p.originalReplicas(), p.addingReplicas())
+        List<Integer> lastIsrMember =
+                p.inSyncReplicas().isEmpty() && p.replicas().contains(row.lastIsrMember())
+                        ? List.of(row.lastIsrMember())
+                        : List.of();
+        return Stream.of(lastIsrMember, p.originalReplicas(), p.addingReplicas())
                 .flatMap(List::stream)
                 .filter(id -> canLead(nodes, id, p))
                 .findFirst()

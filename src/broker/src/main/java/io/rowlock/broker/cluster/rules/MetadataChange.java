@@ -76,7 +76,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Replaces the reporter's previous report that the peer rejects connections. */
+    /** Replaces the reporter's previous report that the peer refuses connections. */
     record RefusalReported(PeerReport report) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {
@@ -193,8 +193,9 @@ public sealed interface MetadataChange {
     }
 
     /**
-     * Ends these histories and starts a new one. All partitions become recovering. Replica reports and the directory search start
-     * over, but the operator's choices to continue without a replica stay. Coordinators lose their slots, so that they reload their groups.
+     * Ends these timelines and starts a new one. All partitions become recovering. Replica reports and the directory
+     * search start over, but the operator's choices to continue without a replica stay. Coordinators lose their slots,
+     * so that they reload their groups.
      */
     record TimelineStarted(List<TimelinePosition> ended, long assignmentsKnownUntil) implements MetadataChange {
         @Override
@@ -208,7 +209,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** These nodes have to list their partition directories, unless they already did in this history. */
+    /** These nodes have to list their partition directories, unless they already did in this timeline. */
     record DirectorySearchStarted(Set<Integer> nodeIds) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {

@@ -28,7 +28,7 @@ public interface MetadataReader {
     /** Like {@link #lockLease}, but skips the leases that are being renewed. Returns the nodes whose leases it locked. */
     Set<Integer> tryLockLeases(Set<Integer> nodeIds);
 
-    /** The reports of rejected connections. */
+    /** The reports of refused connections. */
     List<PeerReport> refusals();
 
     /** The reports of peers that do not respond. */

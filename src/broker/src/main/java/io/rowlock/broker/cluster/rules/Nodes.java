@@ -19,7 +19,7 @@ public record Nodes(Map<Integer, NodeInfo> byId, Map<Integer, Lease> leases, lon
         return byId.get(id);
     }
 
-    /** Whether the node may become a leader. Its lease may have lapsed. */
+    /** Whether the node may become a leader. Its lease may have expired. */
     public boolean isActive(int id) {
         NodeInfo node = byId.get(id);
         return node != null && node.isActive();

@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
  * The effect on one partition when nodes join, leave or lose a replica. Each method returns its argument if nothing changes.
  *
  * <p>They maintain two invariants. If a partition has a leader, every ISR member is a serving node and none is offline. If it has
- * none, no member of the ISR or the {@linkplain EligibleLeaderReplicas ELR} is both active and online, and the first one to return leads. A lapsed
+ * none, no member of the ISR or the {@linkplain EligibleLeaderReplicas ELR} is both active and online, and the first one to return leads. An expired
  * lease alone changes nothing, because the node can still renew it until it is fenced.
  */
 final class PartitionRules {
@@ -39,8 +39,8 @@ final class PartitionRules {
         }
         int leader = leaderLeaves ? firstInIsr(p, active) : p.leader();
         if (leader == PartitionInfo.NO_LEADER) {
-            int standby = firstInElr(p, active);
-            return p.withLeader(standby, standby == PartitionInfo.NO_LEADER ? p.inSyncReplicas() : List.of(standby));
+            int fromElr = firstInElr(p, active);
+            return p.withLeader(fromElr, fromElr == PartitionInfo.NO_LEADER ? p.inSyncReplicas() : List.of(fromElr));
         }
         List<Integer> staying =
                 p.inSyncReplicas().stream().filter(id -> !leaving.contains(id)).toList();
@@ -73,8 +73,8 @@ final class PartitionRules {
         if (!p.inSyncReplicas().contains(nodeId)) {
             return p.elr().replicas().contains(nodeId) ? p.withLeader(nodeId, List.of(nodeId)) : p;
         }
-        int had = Math.max(p.elr().minIsr(), p.inSyncReplicas().size());
-        return p.withElr(p.elr().withMinIsr(had))
+        int minIsr = Math.max(p.elr().minIsr(), p.inSyncReplicas().size());
+        return p.withElr(p.elr().withMinIsr(minIsr))
                 .withLeader(
                         nodeId,
                         p.inSyncReplicas().stream()
@@ -141,23 +141,23 @@ final class PartitionRules {
                 p.inSyncReplicas().stream().filter(id -> id != nodeId).toList();
         PartitionInfo next = p.withIsr(others);
         if (p.leader() == nodeId) {
-            int inSync = firstInIsr(next, active);
-            int standby = inSync == PartitionInfo.NO_LEADER ? firstInElr(p, active) : PartitionInfo.NO_LEADER;
-            next = standby == PartitionInfo.NO_LEADER
-                    ? p.withLeader(inSync, others)
-                    : p.withLeader(standby, List.of(standby));
+            int fromIsr = firstInIsr(next, active);
+            int fromElr = fromIsr == PartitionInfo.NO_LEADER ? firstInElr(p, active) : PartitionInfo.NO_LEADER;
+            next = fromElr == PartitionInfo.NO_LEADER
+                    ? p.withLeader(fromIsr, others)
+                    : p.withLeader(fromElr, List.of(fromElr));
         }
         return next.withElr(next.elr().without(lost));
     }
 
     /** A {@link DisplacedReplica} is back with all acknowledged records, and the partition has no leader. */
     static PartitionInfo onDirectoryReturned(PartitionInfo p, int nodeId) {
-        List<Integer> inSync = new ArrayList<>(p.inSyncReplicas());
-        inSync.add(nodeId);
+        List<Integer> isr = new ArrayList<>(p.inSyncReplicas());
+        isr.add(nodeId);
         // The rest of the ISR is down or offline. It stays eligible, as when a node returns.
         return p.offlineReplicas().contains(nodeId)
-                ? p.withIsr(inSync)
-                : p.withElr(p.elr().withMinIsr(Math.max(p.elr().minIsr(), inSync.size())))
+                ? p.withIsr(isr)
+                : p.withElr(p.elr().withMinIsr(Math.max(p.elr().minIsr(), isr.size())))
                         .withLeader(nodeId, List.of(nodeId));
     }
 

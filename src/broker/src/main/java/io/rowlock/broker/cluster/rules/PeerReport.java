@@ -4,9 +4,9 @@ import io.rowlock.broker.cluster.store.LeadershipStore;
 import java.util.Set;
 
 /**
- * One node's report that a peer rejects connections or does not respond. A store holds the latest one for each peer and reporter.
+ * One node's report that a peer refuses connections or does not respond. A store holds the latest one for each peer and reporter.
  *
- * @param reachable the nodes that the reporter does reach; empty for a rejected connection
+ * @param reachable the nodes that the reporter does reach; empty for a refused connection
  * @param atNanos the time of the report on the store's clock
  */
 public record PeerReport(

@@ -32,12 +32,12 @@ final class ReassignmentRules {
     }
 
     /** See {@link LeadershipStore#reassign}. */
-    static ReassignmentResult reassign(MetadataTransaction tx, Map<PartitionId, Reassignment> wanted) {
+    static ReassignmentResult reassign(MetadataTransaction tx, Map<PartitionId, Reassignment> requests) {
         ReassignmentRules rules = new ReassignmentRules(tx.read().nodes());
         Map<PartitionId, ReassignmentOutcome> outcomes = new HashMap<>();
-        wanted.keySet().forEach(id -> outcomes.put(id, ReassignmentOutcome.UNKNOWN_PARTITION));
-        tx.update(tx.read().partitions(wanted.keySet()), (id, row) -> {
-            Decision decision = rules.decide(Objects.requireNonNull(wanted.get(id)), row.info());
+        requests.keySet().forEach(id -> outcomes.put(id, ReassignmentOutcome.UNKNOWN_PARTITION));
+        tx.update(tx.read().partitions(requests.keySet()), (id, row) -> {
+            Decision decision = rules.decide(Objects.requireNonNull(requests.get(id)), row.info());
             outcomes.put(id, decision.outcome());
             PartitionInfo next = decision.next();
             return next == null ? row : row.with(next);
@@ -45,12 +45,12 @@ final class ReassignmentRules {
         return new ReassignmentResult(outcomes, tx.version());
     }
 
-    private Decision decide(Reassignment asked, PartitionInfo p) {
-        List<Integer> target = asked.replicas();
+    private Decision decide(Reassignment request, PartitionInfo p) {
+        List<Integer> target = request.replicas();
         if (target == null) {
             return cancel(p);
         }
-        if (!asked.allowReplicationFactorChange()
+        if (!request.allowReplicationFactorChange()
                 && target.size() != p.targetReplicas().size()) {
             return new Decision(ReassignmentOutcome.REPLICATION_FACTOR_CHANGED, null);
         }
@@ -84,15 +84,14 @@ final class ReassignmentRules {
     /**
      * The partition on its target replicas alone, if all of them are in the ISR and one can lead. Otherwise null.
      *
-     * @param inSync the ISR after this change
+     * @param isr the ISR after this change
      */
-    static @Nullable PartitionInfo tryComplete(
-            PartitionInfo p, List<Integer> target, List<Integer> inSync, Nodes nodes) {
+    static @Nullable PartitionInfo tryComplete(PartitionInfo p, List<Integer> target, List<Integer> isr, Nodes nodes) {
         boolean anyChange = p.isReassigning() || !target.equals(p.replicas());
-        if (!anyChange || p.leader() == PartitionInfo.NO_LEADER || !inSync.containsAll(target)) {
+        if (!anyChange || p.leader() == PartitionInfo.NO_LEADER || !isr.containsAll(target)) {
             return null;
         }
-        return restrictTo(p, target, inSync, nodes);
+        return restrictTo(p, target, isr, nodes);
     }
 
     private Decision cancel(PartitionInfo p) {
@@ -107,8 +106,8 @@ final class ReassignmentRules {
 
     /** Null if none of these replicas has all acknowledged records and can lead. */
     private static @Nullable PartitionInfo restrictTo(
-            PartitionInfo p, List<Integer> replicas, List<Integer> inSync, Nodes nodes) {
-        List<Integer> staying = inSync.stream().filter(replicas::contains).toList();
+            PartitionInfo p, List<Integer> replicas, List<Integer> isr, Nodes nodes) {
+        List<Integer> staying = isr.stream().filter(replicas::contains).toList();
         int leader = p.leader();
         if (leader != PartitionInfo.NO_LEADER && !replicas.contains(leader)) {
             leader = replicas.stream()

@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Handles a store that was restored to an older state. A node that has seen more starts a new history: it writes back the topics and
- * configs of its metadata image, moves all counters past anything the lost history may have used, and takes the leader from every
- * partition. {@link RecoveryRules} then elects leaders from what the replicas hold.
+ * Handles a store that was restored to an older state. A node that has seen more starts a new timeline. It writes back
+ * the topics and configs of its image, moves all counters past anything the lost timeline may have used, and makes
+ * every partition leaderless. {@link RecoveryRules} then elects leaders from what the replicas hold.
  */
 public final class RestoreRules {
 
@@ -38,27 +38,27 @@ public final class RestoreRules {
     private final Map<PartitionId, PartitionInfo> created = new LinkedHashMap<>();
     private final Set<UUID> reassigned = new HashSet<>();
 
-    private RestoreRules(MetadataTransaction tx, TimelinePosition seen, RollbackCheck standing, MetadataImage image) {
+    private RestoreRules(MetadataTransaction tx, TimelinePosition seen, RollbackCheck check, MetadataImage image) {
         this.tx = tx;
         this.image = image;
-        this.imageWins = standing.isBehind(image);
+        this.imageWins = check.isBehind(image);
         this.stored = tx.read().allPartitions();
-        this.epochsToSkip = standing.epochsToSkip(seen, image);
+        this.epochsToSkip = check.epochsToSkip(seen, image);
     }
 
     /**
-     * Brings the store in line with a node that has seen {@code seen}. Does nothing if that is part of the current history.
+     * Brings the store in line with a node that has seen {@code seen}. Does nothing if that is part of the current timeline.
      *
-     * @param standing read under the cluster lock
+     * @param check read under the cluster lock
      * @return the topics that cannot be written back, because other topics have their names now
      */
     public static List<String> reconcile(
-            MetadataTransaction tx, TimelinePosition seen, RollbackCheck standing, LastSeenMetadata node) {
-        if (!standing.continues(seen)) {
-            return startTimeline(tx, seen, standing, node);
+            MetadataTransaction tx, TimelinePosition seen, RollbackCheck check, LastSeenMetadata node) {
+        if (!check.continues(seen)) {
+            return startTimeline(tx, seen, check, node);
         }
-        if (!standing.isSameTimeline(seen)) {
-            // Another node started the new history. This one may know of replicas that the other did not.
+        if (!check.isSameTimeline(seen)) {
+            // Another node started the new timeline. This one may know of replicas that the other did not.
             RecoveryStatus status = tx.read().recoveryStatus();
             if (status.anyRecovering() && seen.version() > status.assignmentsKnownUntil()) {
                 searchDirectories(
@@ -74,11 +74,11 @@ public final class RestoreRules {
 
     /** Like {@link #reconcile}, for a store that is known to lack what the node has seen. */
     public static List<String> startTimeline(
-            MetadataTransaction tx, TimelinePosition seen, RollbackCheck standing, LastSeenMetadata node) {
-        return new RestoreRules(tx, seen, standing, node.image()).restore(seen, standing, node);
+            MetadataTransaction tx, TimelinePosition seen, RollbackCheck check, LastSeenMetadata node) {
+        return new RestoreRules(tx, seen, check, node.image()).restore(seen, check, node);
     }
 
-    private List<String> restore(TimelinePosition seen, RollbackCheck standing, LastSeenMetadata node) {
+    private List<String> restore(TimelinePosition seen, RollbackCheck check, LastSeenMetadata node) {
         List<String> nameTaken = restoreTopics();
         if (imageWins) {
             tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
@@ -90,12 +90,12 @@ public final class RestoreRules {
             all.add(next);
             return new StoredPartition(next, PartitionInfo.NO_LEADER);
         });
-        long version = standing.newTimelineBaseVersion(seen);
+        long version = check.newTimelineBaseVersion(seen);
         tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
-        long placesKnownUntil = standing.assignmentsKnownUntil(image);
+        long assignmentsKnownUntil = check.assignmentsKnownUntil(image);
         tx.add(new ProducerIdsAllocated(tx.read().nextProducerId() + RollbackCheck.PRODUCER_IDS_MARGIN));
-        tx.add(new TimelineStarted(List.of(standing.current(), seen), placesKnownUntil));
-        if (!all.isEmpty() && seen.version() > placesKnownUntil) {
+        tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));
+        if (!all.isEmpty() && seen.version() > assignmentsKnownUntil) {
             searchDirectories(tx, node, all);
         }
         return nameTaken;

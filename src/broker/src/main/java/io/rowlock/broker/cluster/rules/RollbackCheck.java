@@ -6,28 +6,31 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a store stands to the version that a node has seen. The same for every store, which looks it up while nobody changes it.
+ * Compares the store with the position that a node has seen, to detect a restore. A store reads the values in one
+ * snapshot.
  *
- * @param current what the store shows now
- * @param changeIdAtSeenVersion the change that made the version of that number here; null if the store does not know it (any more)
- * @param timelineKnown whether the seen version's history is the present one, or one of which the store knows that it ended
+ * @param current the store's position
+ * @param changeIdAtSeenVersion the store's change id for the seen version number; null if it has none
+ * @param timelineKnown whether the seen timeline is the current one, or one that the store has recorded as ended
  */
 public record RollbackCheck(
         TimelinePosition current, @Nullable UUID changeIdAtSeenVersion, boolean timelineKnown) {
 
     /**
-     * How far all numbers jump when a new history begins, beyond what is known to have been reached: what the lost one gave out
-     * and nobody remembers is not given out again.
+     * How far versions and broker epochs jump at a new timeline, so that values of the lost timeline are not reused.
      */
     public static final int MARGIN = 1_000_000;
 
-    /** As {@link #MARGIN}, of producer ids, which nodes take a thousand at a time. */
+    /** Like {@link #MARGIN}, for producer ids, which nodes allocate in blocks of 1,000. */
     public static final long PRODUCER_IDS_MARGIN = 1L << 40;
 
-    /** As {@link #MARGIN}, of the epochs of partitions, which have 31 bits. */
+    /** Like {@link #MARGIN}, for leader epochs, which have only 31 bits. */
     public static final int EPOCHS_MARGIN = 1_000;
 
-    /** Whether the store has all that was seen, or knows already that it has not; if not, it was put back to an older state. */
+    /**
+     * Whether the store contains {@code seen} or has already ended its timeline. False means a restore that is not yet
+     * handled.
+     */
     public boolean continues(TimelinePosition seen) {
         if (!seen.timeline().equals(current.timeline())) {
             return timelineKnown;
@@ -36,38 +39,38 @@ public record RollbackCheck(
                 && (changeIdAtSeenVersion == null || changeIdAtSeenVersion.equals(seen.changeId()));
     }
 
-    /** Whether the store {@linkplain #continues goes on} from there, and nobody has found meanwhile that it was put back. */
+    /** Whether the store contains {@code seen} in its current timeline. */
     public boolean isSameTimeline(TimelinePosition seen) {
         return seen.timeline().equals(current.timeline()) && continues(seen);
     }
 
     /**
-     * Whether a node's image counts for more than what the store has of the same topics. Where both have as many changes it does: of those
-     * in the store some are from after it was put back, such as a node's that registered.
+     * Whether a node's image overrides the store's rows for the same topics. The image wins a tie, because some of the
+     * store's versions date from after the restore, such as a registration.
      */
     public boolean isBehind(MetadataImage image) {
         return image.version() >= current.version();
     }
 
     /**
-     * Up to which version it is known where replicas are, once the store has what the image has. Whoever has seen a later one, of
-     * whatever history, may know of others; 0 if everybody may.
+     * The version up to which replica assignments are known once the image is written back, or 0. A node that has seen
+     * a later version, of any timeline, may know of other replicas.
      */
     public long assignmentsKnownUntil(MetadataImage image) {
-        // A partition of which nobody is in sync may itself wait until it is known who has most of it.
+        // A partition with an empty ISR may still be recovering from an earlier restore.
         return isBehind(image) && !image.hasEmptyIsr() ? image.version() : 0;
     }
 
-    /** The first version of the new history is the one after this. */
+    /** The new timeline starts with the version after this one. */
     public long newTimelineBaseVersion(TimelinePosition seen) {
         return Math.max(seen.version(), current.version()) + MARGIN;
     }
 
     /**
-     * How far the epochs of partitions jump beyond what the store and the image have.
+     * How far leader epochs jump past those in the store and the image. Each version that neither contains may have
+     * raised an epoch by 1.
      *
-     * @param image of the node that has seen more; where it knows the latest versions, it knows the epochs, too, and else each change of one
-     *     was a version
+     * @param image the image of the node that detected the restore
      */
     public int epochsToSkip(TimelinePosition seen, MetadataImage image) {
         long unknown = seen.version() - Math.max(current.version(), image.version());

@@ -99,28 +99,31 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     @Override
     public CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch) {
         return transact(Mode.UNLOCKED, tx -> FencingRules.expired(tx.read().nodes(), nodeId, brokerEpoch))
-                .thenCompose(lapsed -> lapsed.isEmpty()
-                        ? CompletableFuture.completedFuture(lapsed)
+                .thenCompose(expired -> expired.isEmpty()
+                        ? CompletableFuture.completedFuture(expired)
                         : transact(Mode.ELECTION_ONCE, tx -> FencingRules.fenceExpired(tx, nodeId, brokerEpoch)));
     }
 
     @Override
-    public CompletionStage<Boolean> reportConnectionRefused(int witness, long witnessEpoch, int peer, long peerEpoch) {
+    public CompletionStage<Boolean> reportConnectionRefused(
+            int reporter, long reporterEpoch, int peer, long peerEpoch) {
         // The report commits before the count, so that of two concurrent reporters at least one sees both.
-        return run(Mode.UNLOCKED, tx -> FencingRules.reportRefusal(tx, witness, witnessEpoch, peer, peerEpoch))
-                .thenCompose(stored ->
-                        transact(Mode.UNLOCKED, tx -> FencingRules.verdict(tx, witness, witnessEpoch, peer, peerEpoch)))
+        return run(Mode.UNLOCKED, tx -> FencingRules.reportRefusal(tx, reporter, reporterEpoch, peer, peerEpoch))
+                .thenCompose(stored -> transact(
+                        Mode.UNLOCKED, tx -> FencingRules.verdict(tx, reporter, reporterEpoch, peer, peerEpoch)))
                 .thenCompose(verdict -> verdict == FencingRules.Verdict.DUE
                         ? transact(
                                 Mode.ELECTION,
-                                tx -> FencingRules.fenceRefusing(tx, witness, witnessEpoch, peer, peerEpoch))
+                                tx -> FencingRules.fenceRefusing(tx, reporter, reporterEpoch, peer, peerEpoch))
                         : CompletableFuture.completedFuture(verdict == FencingRules.Verdict.FENCED));
     }
 
     @Override
     public CompletionStage<Integer> reportUnresponsive(
-            int witness, long witnessEpoch, int peer, long peerEpoch, Set<Integer> heard) {
-        return transact(Mode.UNLOCKED, tx -> IsolationRules.report(tx, witness, witnessEpoch, peer, peerEpoch, heard))
+            int reporter, long reporterEpoch, int peer, long peerEpoch, Set<Integer> reachable) {
+        return transact(
+                        Mode.UNLOCKED,
+                        tx -> IsolationRules.report(tx, reporter, reporterEpoch, peer, peerEpoch, reachable))
                 .thenCompose(valid -> valid
                         ? transactIfNeeded(Mode.ELECTION_ONCE, tx -> IsolationRules.moveLeaders(tx, peer))
                         : CompletableFuture.completedFuture(0));
@@ -192,8 +195,8 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
-    public CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> wanted) {
-        return WriteBatches.of(wanted.entrySet())
+    public CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> reassignments) {
+        return WriteBatches.of(reassignments.entrySet())
                 .submit(batch -> transact(Mode.BULK_ONCE, tx -> ReassignmentRules.reassign(tx, toMap(batch))))
                 .thenApply(ReassignmentResult::merge);
     }

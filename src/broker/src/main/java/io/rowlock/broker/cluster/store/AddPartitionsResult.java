@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
-/** How adding partitions to one topic ended. */
+/** The result of adding partitions to one topic. */
 public sealed interface AddPartitionsResult {
 
     /** Added by this call; visible from {@code version}. */

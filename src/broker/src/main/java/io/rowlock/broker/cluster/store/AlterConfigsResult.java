@@ -1,14 +1,14 @@
 package io.rowlock.broker.cluster.store;
 
-/** How the change of one resource's settings ended. */
+/** The result of changing one resource's configs. */
 public sealed interface AlterConfigsResult {
 
-    /** They are as the change wanted them, and seen so from {@code version} on. */
+    /** The configs have the requested values from {@code version} on. */
     record Altered(long version) implements AlterConfigsResult {}
 
     /** There is no such topic. */
     record UnknownTopic() implements AlterConfigsResult {}
 
-    /** The change itself decided against it. */
+    /** The change's {@link ConfigChange.Edit} rejected it. */
     record Rejected(ConfigChange.Decision.Reject rejection) implements AlterConfigsResult {}
 }

@@ -5,31 +5,31 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.Map;
 
 /**
- * A wish to change the settings of one resource.
+ * A request to change the configs of one resource.
  *
- * @param edit says what they become
+ * @param edit computes the new configs
  */
 public record ConfigChange(ConfigResource resource, Edit edit) {
 
     /**
-     * Says what becomes of settings, by what they are while nobody else can change them: so of two that add to the same list
-     * at once, neither undoes the other. Called within the store's transaction, perhaps more than once, on any thread: it
-     * must not block, and its answer must follow from its arguments alone.
+     * Computes new configs from the current ones under the cluster lock, so that concurrent appends to one list both
+     * take effect. It runs in the store's transaction, on any thread and possibly more than once. It must be a pure
+     * function and must not block.
      */
     @FunctionalInterface
     public interface Edit {
 
         /**
-         * @param current what the resource sets itself, under Kafka's names
-         * @param overrides what is set at run time for brokers, with the changes that came before this one
+         * @param current the resource's own configs, under Kafka's names
+         * @param overrides the dynamic broker configs, including earlier changes of the same call
          */
         Decision decide(Map<String, String> current, BrokerOverrides overrides);
     }
 
-    /** What becomes of the settings. */
+    /** The result of an {@link Edit}. */
     public sealed interface Decision {
 
-        /** These are all that the resource sets itself from now on. */
+        /** Replaces all of the resource's own configs. */
         record Replace(Map<String, String> configs) implements Decision {
 
             public Replace {
@@ -37,7 +37,7 @@ public record ConfigChange(ConfigResource resource, Edit edit) {
             }
         }
 
-        /** They stay as they are, for a reason that is the client's. */
+        /** Leaves the configs unchanged, and returns this error to the client. */
         record Reject(ErrorCode error, String message) implements Decision {}
     }
 }

@@ -3,19 +3,19 @@ package io.rowlock.broker.cluster.store;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.util.Map;
 
-/** What has settings of its own that the metadata store keeps. */
+/** A topic or broker whose configs the metadata store holds. */
 public sealed interface ConfigResource {
 
-    /** A topic, whichever has the name when the store looks. */
+    /** The topic that has this name when the change runs. */
     record Topic(String name) implements ConfigResource {}
 
-    /** What one node has for itself; it need not be registered (yet). */
+    /** One node, which need not be registered. */
     record Node(int id) implements ConfigResource {}
 
-    /** What every node has that has not its own. */
+    /** The defaults for all nodes. */
     record AllNodes() implements ConfigResource {}
 
-    /** What {@code overrides} hold for {@code resource}; nothing for a topic. */
+    /** The configs that {@code overrides} holds for {@code resource}; empty for a topic. */
     static Map<String, String> brokerConfigs(ConfigResource resource, BrokerOverrides overrides) {
         if (resource instanceof Node node) {
             return overrides.ofNode(node.id());
@@ -23,7 +23,7 @@ public sealed interface ConfigResource {
         return resource instanceof AllNodes ? overrides.allNodes() : Map.of();
     }
 
-    /** {@code overrides} with {@code values} for {@code resource}, which is no topic. */
+    /** A copy of {@code overrides} with {@code values} for {@code resource}, which must not be a topic. */
     static BrokerOverrides withBrokerConfigs(
             ConfigResource resource, BrokerOverrides overrides, Map<String, String> values) {
         return resource instanceof Node node ? overrides.withNode(node.id(), values) : overrides.withAllNodes(values);

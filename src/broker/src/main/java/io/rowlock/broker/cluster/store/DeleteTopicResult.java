@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster.store;
 
-/** How the deletion of one topic ended. */
+/** The result of deleting one topic. */
 public sealed interface DeleteTopicResult {
 
     /** Gone from {@code version} on. */
     record Deleted(long version) implements DeleteTopicResult {}
 
-    /** There is no topic with this id: it may have been deleted by an earlier call whose answer was lost. */
+    /** No topic has this id. An earlier call whose response was lost may have deleted it. */
     record Unknown() implements DeleteTopicResult {}
 }

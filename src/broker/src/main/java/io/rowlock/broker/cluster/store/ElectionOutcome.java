@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster.store;
 
-/** How an election that somebody asked for ended, for one partition. */
+/** The result of a requested election for one partition. */
 public enum ElectionOutcome {
     ELECTED,
-    /** The preferred replica leads already, or, where any would do, there is a leader. */
+    /** The preferred replica already leads or, for an unclean election, the partition has a leader. */
     NOT_NEEDED,
     /** The preferred replica is not alive or not in sync. */
     PREFERRED_NOT_AVAILABLE,

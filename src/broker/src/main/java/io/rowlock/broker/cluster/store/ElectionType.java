@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster.store;
 
-/** Whom an election that somebody asks for may make the leader (Kafka's ElectLeaders). */
+/** The type of a requested election, as in Kafka's ElectLeaders. */
 public enum ElectionType {
-    /** The first of the partition's replicas, if it is in sync and alive. */
+    /** Elects the first replica, if it is alive and in the ISR. */
     PREFERRED,
-    /** Where there is no leader: any live replica, if none in sync is alive. Loses what only those had. */
+    /** Elects any live replica of a leaderless partition. Records that it lacks are lost. */
     UNCLEAN
 }

@@ -1,20 +1,20 @@
 package io.rowlock.broker.cluster.store;
 
-import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.List;
 
 /**
- * What a leader wants the in-sync replicas of a partition to be (Kafka's AlterPartition).
+ * A leader's request to change the ISR of a partition, like Kafka's AlterPartition.
  *
- * @param leaderEpoch under which the asking node leads
- * @param partitionEpoch of the state that the decision was made on
- * @param members with the leader, which never leaves
- * @param minIsr with fewer members the leader does not move the high watermark: see {@link EligibleLeaderReplicas}
+ * @param leaderEpoch the epoch in which the requesting node leads
+ * @param partitionEpoch the epoch of the state that the request is based on
+ * @param members the new ISR, which always includes the leader
+ * @param minIsr the leader does not advance the high watermark with a smaller ISR; see
+ *     {@link io.rowlock.broker.cluster.image.EligibleLeaderReplicas}
  */
 public record IsrChange(PartitionId partition, int leaderEpoch, int partitionEpoch, List<Member> members, int minIsr) {
 
-    /** Of a leader that does with any number. */
+    /** A change with a minimum ISR of 1. */
     public IsrChange(PartitionId partition, int leaderEpoch, int partitionEpoch, List<Member> members) {
         this(partition, leaderEpoch, partitionEpoch, members, 1);
     }
@@ -23,24 +23,26 @@ public record IsrChange(PartitionId partition, int leaderEpoch, int partitionEpo
         members = List.copyOf(members);
     }
 
-    /** Fails where {@code nodeId}, which leads, would not be in sync any more, or a member stands there twice. */
+    /** Throws if the members do not include the leader {@code nodeId}, or contain a duplicate. */
     public void validate(int nodeId) {
         long distinct = members.stream().mapToInt(Member::nodeId).distinct().count();
         if (distinct != members.size() || members.stream().noneMatch(member -> member.nodeId() == nodeId)) {
-            throw new IllegalArgumentException(
-                    "node " + nodeId + " leads " + partition + ", whose in-sync replicas cannot be " + members);
+            throw new IllegalArgumentException("The ISR of " + partition + " must contain its leader " + nodeId
+                    + " and no duplicates: " + members);
         }
     }
 
     /**
-     * One in-sync replica.
+     * One member of the new ISR.
      *
-     * @param brokerEpoch under which it fetched what makes it in sync (KIP-903), or {@link #UNCHECKED} for one that is a
-     *     member already
+     * @param brokerEpoch the epoch under which it caught up (KIP-903), or {@link #UNCHECKED} if it is already in the
+     *     ISR
      */
     public record Member(int nodeId, long brokerEpoch) {
 
-        /** Of a member that stays one: its registration decided whether it does. */
+        /**
+         * The epoch of an existing member. It needs no check, because a registration removes a member that lost data.
+         */
         public static final long UNCHECKED = -1;
     }
 }

@@ -3,26 +3,26 @@ package io.rowlock.broker.cluster.store;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import org.jspecify.annotations.Nullable;
 
-/** How an {@link IsrChange} ended. */
+/** The result of an {@link IsrChange}. */
 public sealed interface IsrChangeResult {
 
-    /** Committed: {@code now} is what it made of the partition. */
+    /** The change is committed, and {@code partition} is the new state. */
     record Altered(PartitionInfo partition) implements IsrChangeResult {}
 
     /**
      * Nothing was changed.
      *
-     * @param partition the partition as it is, to decide anew; null if it does not exist (any more)
+     * @param partition the current state, on which the leader decides again; null if the partition does not exist
      */
     record Rejected(Reason reason, @Nullable PartitionInfo partition) implements IsrChangeResult {}
 
-    /** Why not. */
+    /** The reason for a rejection. */
     enum Reason {
-        /** Another node or another epoch leads, or the asking node was deposed, or the partition is gone. */
+        /** The leader or its epoch has changed, the requesting node is fenced, or the partition is deleted. */
         NOT_LEADER,
-        /** The partition has changed since the decision was made. */
+        /** The partition epoch has changed. */
         STALE,
-        /** A member to be added is not alive, or has registered anew since it fetched (KIP-903). */
+        /** A new member is not alive, or has registered again since it fetched (KIP-903). */
         INELIGIBLE
     }
 }

@@ -5,12 +5,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node has seen of the metadata. A store holds it against what it has, each time that the node asks for something that
- * an older state would answer wrongly. Thread-safe.
+ * The newest metadata that one node has seen. A store compares it with its own state around each call, to detect a
+ * restore. Thread-safe.
  */
 public interface LastSeenMetadata {
 
-    /** Of those who have seen nothing and remember nothing. */
+    /** Records nothing, and so detects no restore. */
     LastSeenMetadata NONE = new LastSeenMetadata() {
         @Override
         public @Nullable TimelinePosition latest() {
@@ -18,7 +18,7 @@ public interface LastSeenMetadata {
         }
 
         @Override
-        public void advanceTo(TimelinePosition mark) {}
+        public void advanceTo(TimelinePosition position) {}
 
         @Override
         public MetadataImage image() {
@@ -31,16 +31,19 @@ public interface LastSeenMetadata {
         }
     };
 
-    /** The newest version that was seen; null if there was none. */
+    /** The newest position seen, or null. */
     @Nullable
     TimelinePosition latest();
 
-    /** Remembers it, durably where the witness is; before anything is done because of what it shows. What is older changes nothing. */
-    void advanceTo(TimelinePosition mark);
+    /** Persists the position. Call it before acting on that version. An older position is ignored. */
+    void advanceTo(TimelinePosition position);
 
-    /** The metadata as the node followed it last, which may be a little older; {@link MetadataImage#EMPTY} if it has none. */
+    /**
+     * The node's latest image, which may be slightly older than {@link #latest}; {@link MetadataImage#EMPTY} if it has
+     * none.
+     */
     MetadataImage image();
 
-    /** Ids of the nodes that may have records, as far as the node knows that or remembers it. */
+    /** The ids of the nodes that may hold records, as far as this node knows. */
     Set<Integer> nodes();
 }

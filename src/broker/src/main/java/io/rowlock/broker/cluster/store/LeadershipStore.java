@@ -1,7 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.cluster.rules.LeaderIsolation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,100 +8,104 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where nodes agree on who leads partitions and who is in sync, beside {@link MetadataStore} and in the same store. Each
- * transaction is one change of metadata, and has compare-and-set in it: whoever was deposed changes nothing. Methods that take
- * many partitions may commit them in {@linkplain WriteBatches batches}.
- * Any node may call any of them; there is no controller.
+ * The part of the metadata store that changes leaders and ISRs. Any node may call any method, because there is no
+ * controller.
  *
- * <p>Thread-safe, never blocks. As with {@link MetadataStore}, {@link MetadataUnavailableException} says nothing about the
- * outcome.
+ * <p>Each transaction checks the caller's epochs, so a fenced node changes nothing. A method that takes many partitions
+ * may commit them in {@linkplain WriteBatches batches}.
+ *
+ * <p>Thread-safe and non-blocking. After a {@link MetadataUnavailableException} the outcome is unknown, as in
+ * {@link MetadataStore}.
  */
 public interface LeadershipStore extends RecoveryStore {
 
-    /** How many nodes have to say that nobody listens where another one should, until that one is deposed. */
+    /** The number of nodes that must report a refused connection before a peer is fenced. */
     int REFUSALS_TO_FENCE = 2;
 
-    /** For how long what a witness said counts. */
+    /** How long a report of a refused connection or an unresponsive leader counts. */
     Duration PEER_REPORT_TTL = Duration.ofSeconds(5);
 
     /**
-     * Changes in-sync replicas of partitions that {@code nodeId} leads, each partition for itself. One result per change, in the
-     * same order; no partition stands twice in the list.
+     * Changes the ISRs of partitions that {@code nodeId} leads. Returns one independent result per change, in the same
+     * order. A partition may be listed only once, and each new ISR must include the leader.
      *
-     * <p>A change is refused unless the node leads under that leader epoch, its registration {@code brokerEpoch} is current and
-     * not deposed, the partition epoch is that of the row, and every added member holds a replica and is active, with a lease
-     * that runs, under the broker epoch given. A list of members without the leader is a defect.
+     * <p>A change is rejected unless all of these hold:
+     * <ul>
+     *   <li>{@code brokerEpoch} is the node's current registration, and is not fenced.
+     *   <li>The node leads in that leader epoch, and the partition epoch is current.
+     *   <li>Each new member is a replica, and is active with a valid lease under the given broker epoch.
+     * </ul>
      */
     CompletionStage<List<IsrChangeResult>> alterIsr(int nodeId, long brokerEpoch, List<IsrChange> changes);
 
     /**
-     * Deposes all nodes whose leases have run out: they are fenced and have to register anew, and what they lead goes to
-     * active in-sync replicas in the order of preference, under a new leader epoch. Wherever there is a leader then, they leave the
-     * in-sync replicas. Where nobody can lead there is no leader, and the in-sync replicas stay as they are: any of them has
-     * everything, and the first to register leads. Other nodes may do the same at the same time.
+     * Fences all nodes whose leases have expired. They have to register again. Other nodes may call this concurrently.
      *
-     * <p>Where the store stood still, the leases of all have run out, and those whose renewals still wait are not to blame.
-     * So nothing is done unless the asker's own lease was renewed within half its time to live, and was so again and again
-     * for the whole of it: a renewal that comes more than half of it after the one before, or a registration, begins that
-     * time anew. This is seen at the moment at which leases are found to have run out, however long the question waited.
+     * <p>Each partition that they led gets a new leader epoch, and the first active ISR or ELR member as its leader.
+     * They leave the ISR of every partition that has a leader. A partition without a candidate retains its ISR, and the
+     * first member to register leads.
      *
-     * @param nodeId who asks. Nothing is done if {@code brokerEpoch} is not current or is deposed
-     * @return whom this call deposed
+     * <p>A stall of the store expires the leases of healthy nodes too. So nothing happens unless the caller's own lease
+     * is steady: for a whole lease period, each renewal came within half a period of the previous one. A registration
+     * restarts that period. The store checks this when it reads the leases, however long the call was queued.
+     *
+     * @param nodeId the caller. Nothing happens if {@code brokerEpoch} is stale or fenced
+     * @return the nodes that this call fenced
      */
     CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch);
 
     /**
-     * Says that nobody listens where {@code refusing} should, under that broker epoch. As soon as {@link #REFUSALS_TO_FENCE}
-     * live nodes have said so within {@link #PEER_REPORT_TTL}, and none of its renewals came in between, it is deposed as if
-     * its lease had run out.
+     * Reports that a connection to {@code peer} was refused. The peer is fenced once {@link #REFUSALS_TO_FENCE} live
+     * nodes have reported that within {@link #PEER_REPORT_TTL}, and it has not renewed its lease since.
      *
-     * @param witness another node, which says it under {@code witnessEpoch}; one whose lease does not run is not heard
-     * @return whether that registration is deposed now
+     * @param reporter another node. Its report is ignored unless its lease is valid
+     * @return whether the registration {@code peerEpoch} is fenced now
      */
-    CompletionStage<Boolean> reportConnectionRefused(int witness, long witnessEpoch, int refusing, long refusingEpoch);
+    CompletionStage<Boolean> reportConnectionRefused(int reporter, long reporterEpoch, int peer, long peerEpoch);
 
     /**
-     * Says that {@code witness} does not hear a node any more from which it fetches, under that broker epoch, and whom else it
-     * hears. That counts for {@link #PEER_REPORT_TTL}, however often the silent node renews its lease. What that one leads goes to
-     * replicas that can have the followers which it lacks ({@link LeaderIsolation}), and does not go back as long as this is said; it
-     * stays a member.
+     * Reports that the leader {@code peer} does not respond to fetches. The report counts for {@link #PEER_REPORT_TTL},
+     * even if the peer renews its lease. Partitions move from the peer to replicas that can reach enough followers, and
+     * do not return while the report counts. The peer is not fenced.
      *
-     * @param witness another node, which says it under {@code witnessEpoch}; one that is not active, with a lease, is not heard
-     * @return how many partitions have another leader for it now
+     * @param reporter another node. Its report is ignored unless it is active and its lease is valid
+     * @param reachable the nodes that do respond to the reporter
+     * @return the number of partitions that got a new leader
      */
     CompletionStage<Integer> reportUnresponsive(
-            int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard);
+            int reporter, long reporterEpoch, int peer, long peerEpoch, Set<Integer> reachable);
 
     /**
-     * Prepares a stop by plan: from now on the node is made leader of nothing and added to no in-sync replicas; what it leads
-     * goes to other live in-sync replicas, and it leaves the in-sync replicas of all partitions that have another live member.
-     * Does nothing if {@code brokerEpoch} is not current.
+     * Starts a controlled shutdown. The node's leaderships move to other live ISR members, and it leaves each ISR that
+     * has another live member. From now on it gets no leadership and joins no ISR. Does nothing if {@code brokerEpoch}
+     * is stale.
      *
-     * @return the version of the metadata that contains it
+     * @return the metadata version that contains the change
      */
     CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch);
 
     /**
-     * Says of replicas on a node whether it can serve them: not after a disk or a log failed, until the partition is opened anew,
-     * also by a later registration. One that is offline leads nothing and does not join in-sync replicas, whoever elects. What it
-     * led goes to another active in-sync replica, and wherever there is a leader then, it leaves the in-sync replicas; where nobody
-     * else can lead there is no leader until it, or another in-sync replica, is back; and where there is another that has everything,
-     * that one alone, unless only room is missing. May be repeated; partitions that do not exist (any more), or have no replica there,
-     * are left out.
+     * Reports whether the node can serve its replicas. A replica is offline from a disk or log failure until the node
+     * reopens it, also across registrations. Idempotent; ignores partitions that do not exist or have no replica on the
+     * node.
      *
-     * @param conditions by partition
-     * @return false if {@code brokerEpoch} is not current or is deposed: then nothing was changed
+     * <p>An offline replica never leads and never joins an ISR. Its leadership moves to another active ISR member, and
+     * it leaves the ISR if the partition has a leader. Otherwise the partition waits for an ISR member to return. It
+     * does not wait for a {@linkplain ReplicaCondition#FAILED failed} replica if another one has all acknowledged
+     * records.
+     *
+     * @return false if {@code brokerEpoch} is stale or fenced, in which case nothing changed
      */
     CompletionStage<Boolean> reportReplicas(
             int nodeId, long brokerEpoch, Map<PartitionId, ReplicaCondition> conditions);
 
-    /** Elects leaders because somebody asks for it. Each partition for itself; an outcome for each. */
+    /** Runs requested elections, and returns an independent outcome for each partition. */
     CompletionStage<Map<PartitionId, ElectionOutcome>> elect(ElectionType type, Set<PartitionId> partitions);
 
     /**
-     * Has partitions moved to other nodes, or movements that are under way replaced or cancelled; each partition for itself. It is
-     * done with the {@linkplain #alterIsr change of in-sync replicas} after which all wanted replicas are in sync: then the
-     * others go, and one of the wanted leads.
+     * Starts, replaces or cancels reassignments, independently for each partition. A reassignment completes with the
+     * {@linkplain #alterIsr ISR change} that adds the last target replica. That change removes the other replicas, and
+     * a target replica leads.
      */
-    CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> wanted);
+    CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> reassignments);
 }

@@ -1,14 +1,14 @@
 package io.rowlock.broker.cluster.store;
 
-/** What {@link MetadataStore#renewLease} answers. */
+/** The result of {@link MetadataStore#renewLease}. */
 public enum LeaseRenewal {
-    /** The lease runs. */
+    /** The lease is extended. */
     CONFIRMED,
     /**
-     * That registration holds no more: it was deposed by an election or gave its lease back, or the store does not know it (any
-     * more). The same process may register anew with the same directory.
+     * The registration is fenced, released or unknown to the store. The process may register again with the same
+     * directory.
      */
     FENCED,
-    /** A later registration has the node id, of another process: whoever asked must end. */
+    /** Another process has registered with this node id, so the caller must exit. */
     REPLACED
 }

@@ -7,56 +7,57 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where the cluster's metadata is agreed on: PostgreSQL in a running node, memory in tests. When a method's
- * stage completes, what it returns is committed.
+ * The source of truth for cluster metadata: PostgreSQL for a node, and memory for tests and embedded brokers. A result
+ * is committed when its stage completes.
  *
  * <p>A method is one transaction, unless it takes many topics, resources or partitions. The store may commit those in
- * {@linkplain WriteBatches batches}, between which other writers run in the order of their {@link WritePriority}. Each item is
- * atomic, but a call that fails may have committed some items.
+ * {@linkplain WriteBatches batches}, between which other writers run in the order of their {@link WritePriority}. Each
+ * item is atomic, but a call that fails may have committed some items.
  *
- * <p>Thread-safe, never blocks. A stage that fails with {@link MetadataUnavailableException} says nothing about the
- * outcome: the transaction may have committed and its answer been lost, so callers ask again in a way that is safe to
- * repeat. Any other failure is a defect.
+ * <p>Thread-safe and non-blocking. After a {@link MetadataUnavailableException} the transaction may or may not have
+ * committed, so callers must retry idempotently. Any other failure is a bug.
  */
 public interface MetadataStore {
 
     /**
-     * Takes a node id for a data directory and starts its lease. The same directory takes over at once, whatever the lease
-     * says, since its lock proves that the former process is gone. Another directory is refused while the lease runs; after
-     * that, or once the other one was deposed or stopped, it takes the id over and leaves every in-sync replica set, because it
-     * does not hold the data. So does a directory that {@link NodeRegistration#mayLackAcknowledged may lack} some of it, or
-     * {@link NodeRegistration#topicsThatMayLack of some topics}, for these. What such a node led goes to an active in-sync replica; where it was the only one in sync, nobody is in sync and nobody leads
-     * until an operator decides ({@link ElectionType#UNCLEAN}).
+     * Registers a data directory under a node id, and starts its lease. The same directory gets the id at once, because
+     * its lock proves that the previous process is gone. Another directory is rejected until the lease has expired or
+     * ended.
      *
-     * <p>Every registration gets a broker epoch that was never used before, and raises the leader epoch of all partitions
-     * that the node leads, so that whatever an earlier process of this node still has in flight is recognised as old. Registrations
-     * take effect in the order in which they are asked for: one whose answer was lost never follows a later one. A node
-     * that has its data gets the partitions without a leader in whose in-sync replicas it is; who is not active leaves these then.
+     * <p>A node leaves the ISRs for which it may lack records. That is all of them for another directory, and otherwise
+     * those that {@link NodeRegistration} names. Its leaderships move to active ISR members. If it was the only
+     * complete replica, the partition has no leader until an {@linkplain ElectionType#UNCLEAN unclean election}.
+     *
+     * <p>A node with intact data becomes the leader of each leaderless partition whose ISR it is in. Inactive members
+     * then leave that ISR.
+     *
+     * <p>Each registration gets a new broker epoch, and raises the leader epoch of the partitions that the node leads.
+     * Requests of an earlier process are thus recognized as stale. Registrations take effect in request order, so one
+     * whose response was lost never follows a later one.
      */
     CompletionStage<RegistrationResult> register(NodeRegistration node);
 
     /**
-     * Extends the lease to {@code ttl} from now, also one that has lapsed, unless that registration was deposed, gave its lease
-     * back, or was followed by another one.
+     * Extends the lease to {@code ttl} from now, even if it has expired. Fails for a fenced, released or replaced
+     * registration.
      */
     CompletionStage<LeaseRenewal> renewLease(int nodeId, long brokerEpoch, Duration ttl);
 
     /**
-     * Ends the lease of a node that stops by plan. What it still leads goes to other active in-sync replicas, or to nobody, as if
-     * it were {@linkplain LeadershipStore#fenceExpiredNodes deposed}. Does nothing if {@code brokerEpoch} is no longer the node's, or
-     * was deposed.
+     * Ends the lease at the end of a controlled shutdown. Remaining leaderships move as in
+     * {@linkplain LeadershipStore#fenceExpiredNodes fencing}. Does nothing if {@code brokerEpoch} is stale or fenced.
      */
     CompletionStage<Void> releaseLease(int nodeId, long brokerEpoch);
 
     /**
-     * What changed after {@code version}; with version 0, or where the changes since then are no longer kept, everything
-     * there is (see {@link MetadataDelta#complete()}).
+     * Returns the changes after {@code version}. The delta is {@linkplain MetadataDelta#complete() complete} for
+     * version 0, or if those changes are no longer retained.
      */
     CompletionStage<MetadataDelta> changesSince(long version);
 
     /**
-     * Creates topics, each for itself: one that is refused does not hinder the others. Placement and configuration were
-     * decided and checked by the caller; the store refuses a name that is taken, by the database's own constraint.
+     * Creates topics, each independently of the others. The caller has validated their assignments and configs. The
+     * store rejects a name that is taken.
      */
     CompletionStage<List<CreateTopicResult>> createTopics(List<NewTopic> topics);
 
@@ -64,37 +65,36 @@ public interface MetadataStore {
     CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds);
 
     /**
-     * Changes the settings of topics and brokers, each resource for itself: one change that is refused does not hinder the
-     * others. One result per change, in the same order. What a change makes of settings it decides while no other change can
-     * be made, so that none is lost ({@link ConfigChange.Edit}). A change that changes nothing makes no new version.
+     * Changes topic and broker configs. Returns one independent result per change, in the same order. Each
+     * {@link ConfigChange.Edit} runs under the cluster lock, so no update is lost. A change without effect creates no
+     * version.
      */
     CompletionStage<List<AlterConfigsResult>> alterConfigs(List<ConfigChange> changes);
 
     /**
-     * Adds partitions to topics, each topic for itself, and only where it still has as many as the decision was made on: of
-     * two that add at once, one does. One result per topic, in the same order. A repeated call adds nothing more.
+     * Adds partitions to each topic that still has the expected count, so only one of two concurrent requests succeeds.
+     * Returns one independent result per topic, in the same order. A repeated call adds nothing.
      */
     CompletionStage<List<AddPartitionsResult>> addPartitions(List<NewPartitions> additions);
 
     /**
-     * Takes {@code count} (positive) producer ids that nobody had before, in a row; completes with the first. It makes a new version, so that
-     * nodes notice if the store loses it, and no id is given out twice.
+     * Allocates {@code count} consecutive unused producer ids, at least 1, and returns the first. This creates a
+     * version, so that nodes notice if the store loses the allocation, and no id is used twice.
      */
     CompletionStage<Long> allocateProducerIds(int count);
 
     /**
-     * Keeps how far partitions have come, for those who look at the store: nothing is decided by it, and it is no change of
-     * metadata. Nothing older overwrites what is newer ({@link PartitionProgress#isNewerThan}), so that it may be repeated.
-     * Partitions that do not exist (any more) are left out. None stands twice in the list.
+     * Stores partition offsets for the SQL views. No rule reads them, and they create no version. Idempotent, because
+     * only a {@linkplain PartitionProgress#isNewerThan newer} report replaces another. Ignores partitions that do not
+     * exist. A partition may be listed only once.
      */
     CompletionStage<Void> reportProgress(List<PartitionProgress> progress);
 
     /**
-     * Keeps what partitions hold, as {@link #reportProgress} keeps how far they are; only a report under an older leader epoch
-     * overwrites nothing.
+     * Like {@link #reportProgress}, for retention. A report replaces any other of the same or an older leader epoch.
      */
     CompletionStage<Void> reportRetention(List<RetentionReport> reports);
 
-    /** Calls {@code hint} when something may have changed: it only shortens the wait for the next poll, and may be lost. */
+    /** Calls {@code hint} when the metadata may have changed. A hint only prompts an early poll, and may be lost. */
     void onChangeHint(Runnable hint);
 }

@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
-/** The metadata store could not be asked, or its answer was lost: retriable, and the outcome is unknown. */
+/** The metadata store is unreachable, or its response was lost. The call is retriable, and its outcome is unknown. */
 public class MetadataUnavailableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

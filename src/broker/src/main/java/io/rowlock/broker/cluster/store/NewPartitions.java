@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Partitions to be added to a topic, every decision taken.
+ * Partitions to add to a topic, with their replica assignments.
  *
- * @param countBefore how many the topic had when this was decided: with another number nothing is added
- * @param replicas for every new partition, in order of its index, the node ids that hold it; the first is preferred as leader
+ * @param countBefore the expected partition count. Nothing is added if the topic has another
+ * @param replicas the node ids of each new partition, in index order. The first is the preferred leader
  */
 public record NewPartitions(UUID topicId, int countBefore, List<List<Integer>> replicas) {
 
@@ -15,7 +15,7 @@ public record NewPartitions(UUID topicId, int countBefore, List<List<Integer>> r
         replicas = replicas.stream().map(List::copyOf).toList();
     }
 
-    /** How many the topic then has. */
+    /** The partition count after the change. */
     public int countAfter() {
         return countBefore + replicas.size();
     }

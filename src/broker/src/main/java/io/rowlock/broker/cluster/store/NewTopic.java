@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A topic to be created, every decision taken.
+ * A validated topic to create, with its replica assignment.
  *
- * @param id chosen by the caller, so that a repeated request is recognised
+ * @param id chosen by the caller, so that a retry is recognized
  * @param name valid by Kafka's rules, 1 to 249 characters
- * @param internal whether clients see it as the cluster's own
- * @param replicas for every partition, in order of its index, the node ids that hold it; the first is preferred as leader
- * @param configs settings that differ from the defaults, under Kafka's names
+ * @param internal whether clients see it as an internal topic
+ * @param replicas the node ids of each partition, in index order. The first is the preferred leader
+ * @param configs the configs that differ from the defaults, under Kafka's names
  */
 public record NewTopic(
         UUID id, String name, boolean internal, List<List<Integer>> replicas, Map<String, String> configs) {

@@ -12,18 +12,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself when it joins.
+ * A node's request to join the cluster.
  *
  * @param nodeId 0 or more, as configured
- * @param directoryId persistent identity of the data directory, whose lock the caller holds
- * @param rack failure domain, or null
- * @param endpoints advertised address of every listener, by listener name
- * @param leaseTtl how long the lease runs from now
- * @param mayLackAcknowledged whether the directory may have lost the end of what it acknowledged: after an unclean restart where
- *     acknowledged did not mean synced, or because it is an older copy of itself
- * @param topicsThatMayLack the same of these topics alone, where acknowledged meant synced but in them
+ * @param directoryId the persistent id of the data directory, whose lock the caller holds
+ * @param rack the failure domain, or null
+ * @param endpoints the advertised address of each listener, by listener name
+ * @param leaseTtl the lease period
+ * @param mayLackAcknowledged whether any log may lack acknowledged records, because unsynced writes were lost or the
+ *     directory is an older copy
+ * @param topicsThatMayLack the topics that may lack acknowledged records, if the others were synced
  * @param missingLogs the logs whose files were removed from the directory
- * @param lastBrokerEpoch of the directory's last registration, if the node has had another directory since; or {@link #UNKNOWN_EPOCH}
+ * @param lastBrokerEpoch the epoch of the directory's last registration, if the node has had another directory since;
+ *     or {@link #UNKNOWN_EPOCH}
  */
 public record NodeRegistration(
         int nodeId,
@@ -44,7 +45,7 @@ public record NodeRegistration(
         missingLogs = List.copyOf(missingLogs);
     }
 
-    /** Of a node whose directory has all of its logs. */
+    /** A registration without missing logs. */
     public NodeRegistration(
             int nodeId,
             UUID directoryId,
@@ -65,7 +66,7 @@ public record NodeRegistration(
                 UNKNOWN_EPOCH);
     }
 
-    /** Of a node whose directory has all that it acknowledged, or may lack some of any topic. */
+    /** A registration in which either all topics or none may lack acknowledged records. */
     public NodeRegistration(
             int nodeId,
             UUID directoryId,
@@ -76,13 +77,13 @@ public record NodeRegistration(
         this(nodeId, directoryId, rack, endpoints, leaseTtl, mayLackAcknowledged, Set.of());
     }
 
-    /** Of a node whose directory has all that it acknowledged. */
+    /** A registration with an intact directory. */
     public NodeRegistration(
             int nodeId, UUID directoryId, @Nullable String rack, Map<String, Endpoint> endpoints, Duration leaseTtl) {
         this(nodeId, directoryId, rack, endpoints, leaseTtl, false);
     }
 
-    /** The same node, whose directory was put back to an older copy. */
+    /** The same node, whose directory was restored from an older copy. */
     public NodeRegistration asOlderCopy() {
         return new NodeRegistration(
                 nodeId, directoryId, rack, endpoints, leaseTtl, true, topicsThatMayLack, missingLogs, lastBrokerEpoch);
@@ -128,7 +129,7 @@ public record NodeRegistration(
         return partitions;
     }
 
-    /** Whether the directory may lack some of what it acknowledged in that topic. */
+    /** Whether the directory may lack acknowledged records of this topic. */
     public boolean mayLackRecordsOf(UUID topic) {
         return mayLackAcknowledged || topicsThatMayLack.contains(topic);
     }

@@ -4,10 +4,7 @@ import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
-/**
- * Tells the log of something that fails again and again: its beginning, a reminder now and then, and its end. Used by one
- * thread at a time.
- */
+/** Logs a recurring failure: its start, a reminder every minute, and its end. Not thread-safe. */
 public final class OutageLogger {
 
     private static final Duration REMINDER = Duration.ofSeconds(60);
@@ -20,7 +17,7 @@ public final class OutageLogger {
     private long loggedNanos;
     private long failures;
 
-    /** @param subject begins the sentences, such as "The metadata store" */
+    /** @param subject the operation that starts each message, such as "Reading the metadata store" */
     public OutageLogger(Clock clock, System.Logger log, String subject) {
         this.clock = clock;
         this.log = log;
@@ -34,7 +31,7 @@ public final class OutageLogger {
             failing = true;
             sinceNanos = now;
             loggedNanos = now;
-            log.log(System.Logger.Level.WARNING, subject + " fails: " + reason(failure));
+            log.log(System.Logger.Level.WARNING, subject + " failed: " + reason(failure));
         } else if (now - loggedNanos >= REMINDER.toNanos()) {
             loggedNanos = now;
             log.log(
@@ -49,7 +46,7 @@ public final class OutageLogger {
             failing = false;
             log.log(
                     System.Logger.Level.INFO,
-                    subject + " answers again after "
+                    subject + " works again after "
                             + Duration.ofNanos(clock.monotonicNanos() - sinceNanos)
                                     .toMillis() + " ms and " + failures
                             + " failures");

@@ -1,14 +1,14 @@
 package io.rowlock.broker.cluster.store;
 
-/** What became of a {@link Reassignment}. */
+/** The result of one {@link Reassignment}. */
 public enum ReassignmentOutcome {
-    /** It is under way, or done where nothing had to be copied. */
+    /** The reassignment has started, or is complete if nothing had to be copied. */
     ACCEPTED,
     /** There is nothing to cancel. */
     NOT_IN_PROGRESS,
     /** The number of replicas would change, which was not allowed. */
     REPLICATION_FACTOR_CHANGED,
-    /** It cannot be cancelled, because no former replica is in sync that could lead. */
+    /** The reassignment cannot be cancelled, because no original replica is in the ISR and able to lead. */
     CANNOT_CANCEL,
     UNKNOWN_PARTITION
 }

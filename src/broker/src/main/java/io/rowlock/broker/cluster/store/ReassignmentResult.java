@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How {@linkplain LeadershipStore#reassign reassignments} ended.
+ * The result of {@link LeadershipStore#reassign}.
  *
- * @param outcomes one for each that was asked for
- * @param version of the metadata that contains them
+ * @param outcomes one for each requested partition
+ * @param version the metadata version that contains the changes
  */
 public record ReassignmentResult(Map<PartitionId, ReassignmentOutcome> outcomes, long version) {
 

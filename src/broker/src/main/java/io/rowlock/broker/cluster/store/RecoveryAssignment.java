@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a node has to know of partitions that {@linkplain RecoveryStore recover}.
+ * The reports that one node owes during a {@linkplain RecoveryStore recovery}.
  *
- * @param inProgress whether there is one, on whatever node
- * @param needsDirectoryReport whether the node has to {@linkplain RecoveryStore#reportDirectories say} which directories it has
- * @param replicas those that have a replica on the node, with their leader epochs
- * @param reported those of {@code replicas} of which the store has what this registration of the node said
+ * @param inProgress whether any partition of the cluster is recovering
+ * @param needsDirectoryReport whether the node has to {@linkplain RecoveryStore#reportDirectories list} its partition
+ *     directories
+ * @param replicas the recovering partitions with a replica on the node, with their leader epochs
+ * @param reported those of {@code replicas} that the node has reported under its current registration
  */
 public record RecoveryAssignment(
         boolean inProgress,
@@ -18,7 +19,7 @@ public record RecoveryAssignment(
         Map<PartitionId, Integer> replicas,
         Set<PartitionId> reported) {
 
-    /** Nothing does. */
+    /** No partition is recovering. */
     public static final RecoveryAssignment NONE = new RecoveryAssignment(false, false, Map.of(), Set.of());
 
     public RecoveryAssignment {

@@ -6,32 +6,33 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * How partitions find their leaders after the store was put back to an older state. What it says of leaders and in-sync replicas
- * is then out of date, and so nobody leads, until all replicas of a partition have told what they have, or an operator has
- * said to go on without the others: then the log with the newest leader epoch leads, of those the longest ({@link
- * RecoveryDecision}). {@linkplain ElectionType#UNCLEAN Unclean elections} pass such partitions by. Thread-safe, never blocks.
+ * The part of the metadata store that elects leaders after the store was restored to an older state.
  *
- * <p>Where partitions may have moved to nodes of which the store knows no more, all nodes first say which directories they have.
- * Who has one is a replica from then on, until the others have what it has.
+ * <p>The stored leaders and ISRs are then stale. A partition has no leader until each replica has reported its log end,
+ * or an operator has given that replica up. The log with the newest leader epoch leads, and among those the longest.
+ * {@linkplain ElectionType#UNCLEAN Unclean elections} skip recovering partitions.
+ *
+ * <p>If the store may have lost a reassignment, all nodes first list their partition directories. A node with a
+ * directory becomes a replica until the others have caught up. Thread-safe and non-blocking.
  */
 public interface RecoveryStore {
 
     /**
-     * What recovers, as {@code nodeId} has to know it.
+     * Returns what {@code nodeId} has to report.
      *
-     * @param brokerEpoch of its latest registration
+     * @param brokerEpoch the epoch of its latest registration
      */
     CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch);
 
     /**
-     * Says of which partitions the node has a directory, whatever is in it. Counts once, also for later registrations; a node that was deposed is
-     * not heard. Partitions that do not recover, or do not exist, are left out.
+     * Reports the partitions for which the node has a directory, whatever it contains. The report also holds for later
+     * registrations. Ignores a fenced node, and partitions that are not recovering.
      */
     CompletionStage<Void> reportDirectories(int nodeId, long brokerEpoch, Set<PartitionId> partitions);
 
     /**
-     * Says what replicas have, and gives leaders to all partitions that can have one now. What was said under an earlier registration
-     * of the node is void, and what is said of a partition that does not recover, or has another leader epoch, is not heard.
+     * Reports the log ends of replicas, and elects a leader for each partition whose reports are complete. A report
+     * counts only under the node's current registration, and for a recovering partition in the same leader epoch.
      */
     CompletionStage<Void> reportLogEnds(int nodeId, long brokerEpoch, List<ReplicaReport> reports);
 }

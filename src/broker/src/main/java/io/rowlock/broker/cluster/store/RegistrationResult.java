@@ -2,7 +2,7 @@ package io.rowlock.broker.cluster.store;
 
 import java.time.Duration;
 
-/** How a {@link MetadataStore#register registration} ended. */
+/** The result of a {@linkplain MetadataStore#register registration}. */
 public sealed interface RegistrationResult {
 
     /**

@@ -1,11 +1,11 @@
 package io.rowlock.broker.cluster.store;
 
-/** What a node says of one of its replicas. */
+/** The condition of a replica, as its node reports it. */
 public enum ReplicaCondition {
-    /** It can be served. */
+    /** The node can serve the replica. */
     ONLINE,
-    /** It cannot until its disk has room for its log to be opened, which has everything all the same. */
+    /** The log is intact, but cannot be opened until the disk has free space. */
     DISK_FULL,
-    /** Its disk or its log failed. Whoever mends that by hand may give up the end of what was acknowledged. */
+    /** The disk or the log has failed. A manual repair may drop acknowledged records from its end. */
     FAILED
 }

@@ -3,10 +3,10 @@ package io.rowlock.broker.cluster.store;
 import io.rowlock.broker.cluster.image.PartitionId;
 
 /**
- * What a replica has of a partition whose leader was lost with a part of the metadata.
+ * The log end of one replica of a recovering partition.
  *
- * @param leaderEpoch of the partition when this was read; the log changes no more as long as it stays
- * @param lastEpoch leader epoch of the last record; -1 if there was never one
- * @param endOffset where the log ends; all of it is confirmed by this replica
+ * @param leaderEpoch the partition's epoch when the log was read. The log does not change within that epoch
+ * @param lastEpoch the leader epoch of the last record; -1 if there never was one
+ * @param endOffset the log end offset, up to which this replica has confirmed all records
  */
 public record ReplicaReport(PartitionId partition, int leaderEpoch, int lastEpoch, long endOffset) {}

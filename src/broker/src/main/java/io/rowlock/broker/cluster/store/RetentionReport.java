@@ -3,17 +3,17 @@ package io.rowlock.broker.cluster.store;
 import java.util.UUID;
 
 /**
- * What a partition's leader holds, and what it keeps of that: for those who want to know what will be deleted when.
+ * A leader's segments and retention settings, from which a SQL view shows what is deleted next.
  *
- * @param leaderEpoch of that leader
- * @param segments how many there are
- * @param bytes of all segments
- * @param oldestOffset where the oldest segment begins, at or before {@code logStartOffset}
- * @param oldestBytes of the oldest segment
+ * @param leaderEpoch the epoch of that leader
+ * @param segments the number of segments
+ * @param bytes the size of all segments
+ * @param oldestOffset the base offset of the oldest segment, at or before {@code logStartOffset}
+ * @param oldestBytes the size of the oldest segment
  * @param oldestTimestamp the newest timestamp in the oldest segment, in milliseconds; -1 if it has none
- * @param deletePolicy whether {@code cleanup.policy} has {@code delete}
- * @param retentionMs {@code retention.ms} in force; -1 is no limit
- * @param retentionBytes {@code retention.bytes} in force; -1 is no limit
+ * @param deletePolicy whether {@code cleanup.policy} includes {@code delete}
+ * @param retentionMs the effective {@code retention.ms}; -1 for no limit
+ * @param retentionBytes the effective {@code retention.bytes}; -1 for no limit
  */
 public record RetentionReport(
         UUID topicId,

@@ -1,6 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
-/** The metadata store gave up what took too long, or waited too long for somebody's lock: it certainly did nothing. */
+/** A statement or its wait for a lock timed out. The transaction was rolled back, so it changed nothing. */
 public final class StatementTimedOutException extends MetadataUnavailableException {
 
     private static final long serialVersionUID = 1L;

@@ -4,18 +4,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** How what repeats itself asks the store. */
+/** Makes store calls from periodic tasks. */
 public final class StoreCalls {
 
     private StoreCalls() {}
 
     /**
-     * Asks; what is thrown instead is an answer that failed. A thread that cannot be started, or a class that does not load, would else
-     * end for good what waits for an answer before it asks again.
+     * Runs {@code call}, and turns anything that it throws into a failed stage. A task that waits for each response
+     * would otherwise end for good, for example if a thread cannot start or a class fails to load.
      */
-    public static <T> CompletionStage<T> call(Supplier<CompletionStage<T>> question) {
+    public static <T> CompletionStage<T> call(Supplier<CompletionStage<T>> call) {
         try {
-            return question.get();
+            return call.get();
         } catch (RuntimeException | Error e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -8,16 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes whose answer from the store was lost, or comes too late, so that it is unknown whether they were made: kept for a
- * while, so that a client that tries again is recognised and not told that its own topic is in its way, or that what it deleted
- * never was. At most {@value #ENTRIES_MAX}, the oldest go first. Thread-safe; written only when the store fails.
+ * Remembers changes whose response from the store was lost or late, so that a client's retry is recognized. The client
+ * is then not told that its own topic already exists, or that the topic it deleted is unknown.
+ *
+ * <p>Holds at most {@value #ENTRIES_MAX} entries, and evicts the oldest. Thread-safe; written only when the store
+ * fails.
  */
 public final class UnknownOutcomes<V> {
 
     /** Twice the topics of the largest CreateTopics request: a failed call may have committed any of its batches. */
     public static final int ENTRIES_MAX = 20_000;
 
-    /** As long as an admin client tries by default (its {@code default.api.timeout.ms}), and a bit. */
+    /** Longer than an admin client retries by default ({@code default.api.timeout.ms}). */
     public static final Duration RETENTION = Duration.ofSeconds(90);
 
     private record Entry<V>(V value, long untilNanos) {}
@@ -30,7 +32,7 @@ public final class UnknownOutcomes<V> {
         this.clock = clock;
     }
 
-    /** Keeps what a client is to find that tries the change of {@code name} again. */
+    /** Stores the value for a retry of the change of {@code name}. */
     public synchronized void remember(String name, V value) {
         long now = clock.monotonicNanos();
         entries.remove(name);
@@ -41,13 +43,13 @@ public final class UnknownOutcomes<V> {
         entries.put(name, new Entry<>(value, now + RETENTION.toNanos()));
     }
 
-    /** What was kept of that name; null if nothing was, or too long ago. */
+    /** Returns the stored value, or null if there is none or it has expired. */
     public synchronized @Nullable V find(String name) {
         Entry<V> entry = entries.get(name);
         return entry == null || entry.untilNanos() - clock.monotonicNanos() <= 0 ? null : entry.value();
     }
 
-    /** The outcome is known, or told. */
+    /** Removes the entry once the outcome is known or returned to the client. */
     public synchronized void forget(String name) {
         entries.remove(name);
     }

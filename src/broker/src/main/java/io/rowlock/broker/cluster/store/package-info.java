@@ -1,4 +1,4 @@
-/** TODO */
+/** The interfaces of the metadata store, with their requests and results. */
 @NullMarked
 package io.rowlock.broker.cluster.store;
 

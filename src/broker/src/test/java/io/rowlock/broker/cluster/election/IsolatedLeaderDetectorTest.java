@@ -85,8 +85,8 @@ class IsolatedLeaderDetectorTest {
         for (Duration done = Duration.ZERO;
                 done.compareTo(length) < 0;
                 done = done.plus(IsolatedLeaderDetector.INTERVAL)) {
-            heardBySecond.forEach(peers(2)::heard);
-            heardByThird.forEach(peers(3)::heard);
+            heardBySecond.forEach(peers(2)::onResponse);
+            heardByThird.forEach(peers(3)::onResponse);
             time.advance(IsolatedLeaderDetector.INTERVAL);
         }
     }

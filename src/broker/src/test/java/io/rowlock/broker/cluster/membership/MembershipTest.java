@@ -138,7 +138,7 @@ class MembershipTest {
         assertThat(member.describeExpiry()).isNull();
         line.rejectsRenewals = true;
         time.advance(TTL.plusSeconds(40));
-        assertThat(member.describeExpiry()).contains("lapsed 40 s ago").endsWith("read-only");
+        assertThat(member.describeExpiry()).contains("expired 40 s ago").endsWith("read-only");
         line.rejectsRenewals = false;
         nextRenewal();
         assertThat(member.describeExpiry()).isNull();
