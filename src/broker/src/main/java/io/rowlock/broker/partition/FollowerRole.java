@@ -117,7 +117,7 @@ final class FollowerRole implements Role {
 
     private void whenConfirmed(CompletableFuture<FollowResult> done) {
         unconfirmed.add(done);
-        log.syncIfDue(false);
+        log.syncIfDue();
         onLogAdvanced();
     }
 
@@ -300,7 +300,7 @@ final class FollowerRole implements Role {
             ReplicaLog.Change change,
             Runnable then,
             Runnable after) {
-        partition.runExclusively(() -> {
+        partition.maintenance().runExclusively(() -> {
             try {
                 if (!done.isDone() && log.change(what, change)) {
                     long end = log.endOffset();

@@ -8,6 +8,7 @@ import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.broker.partition.isr.FollowerStates;
+import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.isr.IsrState;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.StageResult;
@@ -95,7 +96,7 @@ final class LeaderRole implements Role {
         published.publish(partition, view(log.snapshot(), published.get().highWatermark()));
         proposeIsr(caughtUpFollowers(), List.of());
         onLogAdvanced();
-        log.syncIfDue(false);
+        log.syncIfDue();
     }
 
     /** Follows what the cluster agreed on under the same leader epoch. */
@@ -106,7 +107,7 @@ final class LeaderRole implements Role {
         proposeIsr(caughtUpFollowers(), List.of());
         onLogAdvanced();
         completeDeleteRecords();
-        log.syncIfDue(false);
+        log.syncIfDue();
     }
 
     /** Checks one batch and gives it its offsets; it is written by the next {@link #write}. Returns whether it waits for that. */
@@ -343,11 +344,12 @@ final class LeaderRole implements Role {
                                     ? IsrChange.Member.UNCHECKED
                                     : followers.brokerEpoch(node)))
                     .toList();
-            environment
-                    .isrChanges()
-                    .submit(
-                            partition,
-                            new IsrChange(partition.key().id(), epoch, proposal.partitionEpoch(), members, minIsr));
+            IsrChange change = new IsrChange(partition.key().id(), epoch, proposal.partitionEpoch(), members, minIsr);
+            // The result goes through the partition, because this role may have ended by then.
+            IsrChangeSender.Callback onResult = (result, responseLost) -> partition
+                    .owner()
+                    .execute(partition, () -> partition.onIsrChangeResult(change, result, responseLost));
+            environment.isrChanges().submit(change, onResult);
         }
     }
 

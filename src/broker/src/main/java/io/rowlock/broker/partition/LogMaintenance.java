@@ -5,7 +5,9 @@ import io.rowlock.log.LogFailedException;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.compaction.CompactionInput;
 import io.rowlock.log.compaction.SegmentReplacement;
+import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.segment.SegmentDeletion;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What makes a partition's log smaller and keeps it tidy, whatever the replica's role is. Confined to the partition's owner. */
@@ -31,7 +33,7 @@ public final class LogMaintenance {
 
     /**
      * Has the log begin at {@code offset}, which the directory keeps already; returns the segments that left it, or null. To be
-     * called {@link Partition#whenWritten}.
+     * called {@link #whenWritten}.
      *
      * @param cuts how often the log had been cut when somebody asked: if it was cut since, the directory keeps nothing of this
      * @param activeToo whether at the log's end the active segment leaves as well
@@ -57,6 +59,57 @@ public final class LogMaintenance {
             published.publish(partition, partition.view().with(log.snapshot()));
         }
         return current.takeDeletion();
+    }
+
+    /** Writes the staged batches and then runs {@code task}. Defers the task while a write that hit a full disk is rolled back. */
+    void whenWritten(Runnable task) {
+        partition.writeStaged();
+        if (log.rollingBack()) {
+            owner.execute(partition, () -> whenWritten(task));
+        } else {
+            task.run();
+        }
+    }
+
+    /** Runs a truncation later, on the owner's own thread, when no batch is staged and no sync or compaction is running. */
+    void runExclusively(Runnable task) {
+        owner.execute(
+                partition, () -> compaction.pauseThen(() -> log.whenNotSyncing(() -> runWhileCompactionPaused(task))));
+    }
+
+    private void runWhileCompactionPaused(Runnable task) {
+        partition.writeStaged();
+        if (log.rollingBack()) {
+            compaction.resume();
+            runExclusively(task);
+            return;
+        }
+        try {
+            task.run();
+        } finally {
+            compaction.resume();
+        }
+    }
+
+    /**
+     * Syncs the log and its indexes, so that recovery after a crash can skip the current content.
+     *
+     * @param done receives the checkpoint, or null if the log is not open or fails
+     */
+    public void checkpoint(Consumer<@Nullable Checkpoint> done) {
+        owner.assertOwned();
+        log.whenNotSyncing(() -> {
+            partition.writeStaged();
+            PartitionLog current = log.log();
+            if (current == null || !log.startCheckpoint()) {
+                done.accept(null);
+                return;
+            }
+            log.whenNotSyncing(() -> done.accept(
+                    log.log() == current
+                            ? Checkpoint.of(current, published.get().highWatermark())
+                            : null));
+        });
     }
 
     public void expireProducers() {

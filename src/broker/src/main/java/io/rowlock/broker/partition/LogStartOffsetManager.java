@@ -1,12 +1,12 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.concurrent.Batcher;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.SegmentFileDeleter;
 import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,10 +22,9 @@ public final class LogStartOffsetManager {
     private static final System.Logger LOG = System.getLogger(LogStartOffsetManager.class.getName());
 
     private final PartitionLogManager logs;
-    private final Executor diskPool;
+
     private final SegmentFileDeleter files;
-    private List<Request> waiting = new ArrayList<>();
-    private boolean writing;
+    private final Batcher<Request> batcher;
 
     /**
      * Somebody's wish.
@@ -42,8 +41,8 @@ public final class LogStartOffsetManager {
 
     public LogStartOffsetManager(PartitionLogManager logs, Executor diskPool, SegmentFileDeleter files) {
         this.logs = logs;
-        this.diskPool = diskPool;
         this.files = files;
+        this.batcher = new Batcher<>(Integer.MAX_VALUE, Request::done, diskPool, this::write);
     }
 
     /**
@@ -98,60 +97,39 @@ public final class LogStartOffsetManager {
         return raise(new Request(partition, offset, log.truncationCount(), true, new CompletableFuture<>()));
     }
 
-    private CompletionStage<Void> raise(Request raise) {
-        synchronized (this) {
-            waiting.add(raise);
-            if (writing) {
-                return raise.done();
-            }
-            writing = true;
-        }
-        diskPool.execute(this::write);
-        return raise.done();
+    private CompletionStage<Void> raise(Request request) {
+        batcher.add(request);
+        return request.done();
     }
 
-    private void write() {
-        List<Request> now;
-        synchronized (this) {
-            now = waiting;
-            waiting = new ArrayList<>();
-            writing = !now.isEmpty();
-        }
-        if (now.isEmpty()) {
-            return;
-        }
+    private void write(List<Request> batch) {
         try {
-            logs.raiseLogStarts(now);
-            now.forEach(this::apply);
+            logs.raiseLogStarts(batch);
+            batch.forEach(this::apply);
         } catch (IOException | RuntimeException e) {
-            now.forEach(raise -> raise.done().completeExceptionally(e));
+            batch.forEach(request -> request.done().completeExceptionally(e));
         }
-        diskPool.execute(this::write);
+        batcher.next();
     }
 
-    private void apply(Request raise) {
-        Partition partition = raise.partition();
-        partition
-                .owner()
-                .execute(
-                        partition,
-                        () -> partition.whenWritten(() -> {
-                            try {
-                                advanceLogStart(partition, raise);
-                            } finally {
-                                // Whatever that met: the partition is offline then, which its view tells.
-                                partition.owner().execute(() -> raise.done().complete(null));
-                            }
-                        }));
+    private void apply(Request request) {
+        Partition partition = request.partition();
+        partition.owner().execute(partition, () -> partition.maintenance().whenWritten(() -> advanceLogStart(request)));
     }
 
-    private void advanceLogStart(Partition partition, Request raise) {
-        SegmentDeletion segments = partition
-                .maintenance()
-                .advanceLogStart(raise.offset(), raise.truncationCount(), raise.includeActiveSegment());
-        if (segments != null) {
-            long delay = partition.settings().log().retention().fileDeleteDelayMillis();
-            files.schedule(partition.key(), segments, Duration.ofMillis(delay));
+    private void advanceLogStart(Request request) {
+        Partition partition = request.partition();
+        try {
+            SegmentDeletion segments = partition
+                    .maintenance()
+                    .advanceLogStart(request.offset(), request.truncationCount(), request.includeActiveSegment());
+            if (segments != null) {
+                long delay = partition.settings().log().retention().fileDeleteDelayMillis();
+                files.schedule(partition.key(), segments, Duration.ofMillis(delay));
+            }
+        } finally {
+            // Also completes after a failure. The partition is offline then, which the caller sees in its view.
+            partition.owner().execute(() -> request.done().complete(null));
         }
     }
 }

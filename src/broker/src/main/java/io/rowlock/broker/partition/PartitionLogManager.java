@@ -101,14 +101,17 @@ public final class PartitionLogManager {
                         scannedBytes = log.scannedBytes();
                         markOpen(partition.key());
                         long highWatermark = directory.highWatermark(directoryOf(partition.key()));
-                        return partition.owner().run(partition, () -> partition.onLogOpened(log, highWatermark));
+                        return partition
+                                .owner()
+                                .run(partition, () -> partition.lifecycle().onLogOpened(log, highWatermark));
                     } catch (DiskFullException e) {
                         return partition
                                 .owner()
                                 .run(
                                         partition,
-                                        () -> partition.offlineForDiskSpace(
-                                                e, () -> openAgain(partition, failedBefore)));
+                                        () -> partition
+                                                .lifecycle()
+                                                .onOpenFailedForDiskSpace(e, () -> openAgain(partition, failedBefore)));
                     } catch (IOException | RuntimeException e) {
                         return partition.owner().run(partition, () -> partition.fail("cannot open its log", e));
                     } finally {
@@ -166,7 +169,9 @@ public final class PartitionLogManager {
     CompletableFuture<Void> close(Partition partition) {
         return inOrder(partition.key(), executor -> {
                     CompletableFuture<@Nullable Checkpoint> done = new CompletableFuture<>();
-                    partition.owner().execute(partition, () -> partition.close(done::complete));
+                    partition
+                            .owner()
+                            .execute(partition, () -> partition.lifecycle().close(done::complete));
                     return done.thenAcceptAsync(checkpoint -> markClosed(partition.key(), checkpoint), diskPool);
                 })
                 .exceptionally(failure -> {
@@ -191,7 +196,9 @@ public final class PartitionLogManager {
                     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
                     partition
                             .owner()
-                            .execute(partition, () -> partition.delete(status, why, () -> done.complete(null)));
+                            .execute(
+                                    partition,
+                                    () -> partition.lifecycle().delete(status, why, () -> done.complete(null)));
                     return done.thenRunAsync(() -> removeFiles(partition.key()), executor);
                 })
                 .exceptionally(failure -> {

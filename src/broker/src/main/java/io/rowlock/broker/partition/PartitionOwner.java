@@ -132,7 +132,7 @@ public final class PartitionOwner {
         assert executor.isOwner() : "partition state touched outside its owner";
     }
 
-    /** Has {@link Partition#writeQueued} called once everything queued now is staged. Once per partition. */
+    /** Has {@link Partition#runQueuedWrite} called once everything queued now is staged. Once per partition. */
     void writeSoon(Partition partition) {
         if (toWrite.isEmpty()) {
             executor.afterQueued(this::writeAll);
@@ -143,7 +143,7 @@ public final class PartitionOwner {
     private void writeAll() {
         List<Partition> partitions = toWrite;
         toWrite = new ArrayList<>(partitions.size());
-        partitions.forEach(partition -> guard(partition, partition::writeQueued));
+        partitions.forEach(partition -> guard(partition, partition::runQueuedWrite));
     }
 
     /**

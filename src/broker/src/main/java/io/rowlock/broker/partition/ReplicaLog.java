@@ -230,7 +230,11 @@ final class ReplicaLog {
     }
 
     /** Starts a sync if it is time for one. */
-    void syncIfDue(boolean timeIsUp) {
+    void syncIfDue() {
+        syncIfDue(false);
+    }
+
+    private void syncIfDue(boolean timeIsUp) {
         PartitionLog current = log;
         if (current == null || rollingBack) {
             return;

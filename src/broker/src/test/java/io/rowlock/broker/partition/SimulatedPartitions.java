@@ -98,7 +98,7 @@ public final class SimulatedPartitions {
     /** What leaders asked for, in order. */
     final List<IsrChange> proposed = new ArrayList<>();
 
-    public IsrChangeSender proposals = (partition, change) -> proposed.add(change);
+    public IsrChangeSender proposals = (change, callback) -> proposed.add(change);
 
     /** What was last said of replicas. */
     final Map<PartitionId, ReplicaCondition> reported = new HashMap<>();

@@ -14,14 +14,14 @@ enum PlantedBug {
     REMOVAL_COUNTS_BEFORE_IT_IS_CONFIRMED(
             SeededReplicas.class,
             1,
-            new Change("partition.InSyncSet", "new LinkedHashSet<>(mayBeMembers)", "new LinkedHashSet<>()")),
+            new Change("partition.isr.IsrState", "new LinkedHashSet<>(maximalIsr)", "new LinkedHashSet<>()")),
     ADDITION_IN_FLIGHT_IS_FORGOTTEN(
             SeededCluster.class,
             3,
             new Change(
                     "partition.LeaderRole",
-                    "for (int member : inSync.mayBeMembers())",
-                    "for (int member : inSync.confirmed())")),
+                    "for (int member : isr.maximalIsr())",
+                    "for (int member : isr.committedIsr())")),
     REGISTRATION_RAISES_NO_EPOCH(
             SeededCluster.class,
             1311,
@@ -36,7 +36,7 @@ enum PlantedBug {
             229,
             new Change(
                     "partition.FollowerRole",
-                    "long to = whereLogsPart(view, diverging);",
+                    "long to = divergenceOffset(view, diverging);",
                     "long to = published.get().highWatermark();")),
     FOLLOWER_TAKES_ANSWERS_OF_ANOTHER_EPOCH(
             SeededReplicas.class,
@@ -49,14 +49,16 @@ enum PlantedBug {
             1,
             new Change("partition.LeaderRole", "|| fetch.leaderEpoch() != epoch || offset > end", "|| offset > end")),
     FOLLOWER_ACKNOWLEDGES_BEFORE_IT_HAS_SYNCED(
-            SeededReplicas.class, 912, new Change("partition.FollowerRole", "&& log.confirmedEnd() >= log.end()", "")),
+            SeededReplicas.class,
+            912,
+            new Change("partition.FollowerRole", "&& log.confirmedEndOffset() >= log.endOffset()", "")),
     LEADER_ACKNOWLEDGES_BEFORE_IT_HAS_SYNCED(
             SeededReplicas.class,
             7,
             new Change(
                     "partition.LeaderRole",
-                    "long confirmedHere = log.confirmedEnd();",
-                    "long confirmedHere = log.end();")),
+                    "long confirmedHere = log.confirmedEndOffset();",
+                    "long confirmedHere = log.endOffset();")),
     ELECTION_OUTSIDE_OF_THE_IN_SYNC_REPLICAS(
             SeededCluster.class,
             1,

@@ -1,39 +1,32 @@
 package io.rowlock.broker.partition.isr;
 
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
 import io.rowlock.broker.cluster.store.LeadershipStore;
-import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.cluster.store.StoreCalls;
+import io.rowlock.broker.partition.concurrent.Batcher;
 import io.rowlock.ports.Scheduler;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the store for what the leaders on this node want, with one question under way: what comes meanwhile goes with the next.
- * What got no answer is asked again until there is one, since only an answer or a later state of the partition tells what became
- * of it. Thread-safe, never blocks.
+ * Sends the ISR changes of this node's leaders to the metadata store, in batches.
+ *
+ * <p>A change is retried until the store responds, because only a response or newer metadata reveals whether it was committed.
+ * Thread-safe, never blocks.
  */
 public final class AlterPartitionManager implements IsrChangeSender {
 
     private static final System.Logger LOG = System.getLogger(AlterPartitionManager.class.getName());
 
     private static final int CHANGES_MAX = 5_000;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
-    /** @param lostAnswers whether it was asked for before, without an answer */
-    private record Wish(Partition partition, IsrChange change, boolean lostAnswers) {
+    private record Request(IsrChange change, Callback callback, boolean responseLost) {
 
-        Wish withoutAnswer() {
-            return new Wish(partition, change, true);
+        Request afterLostResponse() {
+            return new Request(change, callback, true);
         }
     }
 
@@ -41,11 +34,10 @@ public final class AlterPartitionManager implements IsrChangeSender {
     private final LongSupplier brokerEpoch;
     private final LeadershipStore store;
     private final Scheduler scheduler;
-    private Map<PartitionId, Wish> waiting = new LinkedHashMap<>();
-    private boolean busy;
-    private Duration pause = FIRST_PAUSE;
+    private final Batcher<Request> batcher =
+            new Batcher<>(CHANGES_MAX, request -> request.change().partition(), Runnable::run, this::send);
 
-    /** @param brokerEpoch of the node's present registration */
+    /** @param brokerEpoch supplies the node's current broker epoch */
     public AlterPartitionManager(int nodeId, LongSupplier brokerEpoch, LeadershipStore store, Scheduler scheduler) {
         this.nodeId = nodeId;
         this.brokerEpoch = brokerEpoch;
@@ -54,114 +46,56 @@ public final class AlterPartitionManager implements IsrChangeSender {
     }
 
     @Override
-    public void submit(Partition partition, IsrChange change) {
-        synchronized (this) {
-            waiting.put(change.partition(), new Wish(partition, change, false));
-            if (busy) {
-                return;
-            }
-            busy = true;
-        }
-        ask();
+    public void submit(IsrChange change, Callback callback) {
+        batcher.add(new Request(change, callback, false));
     }
 
-    private void ask() {
-        List<Wish> wishes = take();
-        if (wishes.isEmpty()) {
-            return;
-        }
-        List<IsrChange> changes = wishes.stream().map(Wish::change).toList();
-        ask(changes).whenComplete((results, failure) -> {
-            if (failure == null && results != null) {
-                answered(wishes, results);
-            } else {
-                failed(wishes, failure);
-            }
-        });
+    private void send(List<Request> batch) {
+        List<IsrChange> changes = batch.stream().map(Request::change).toList();
+        StoreCalls.call(() -> store.alterIsr(nodeId, brokerEpoch.getAsLong(), changes))
+                .whenComplete((results, failure) -> {
+                    if (failure == null && results != null) {
+                        onResponse(batch, results);
+                    } else {
+                        onFailure(batch, failure);
+                    }
+                });
     }
 
-    /** However it fails, there is an answer: nothing waits for it for ever. */
-    private CompletionStage<List<IsrChangeResult>> ask(List<IsrChange> changes) {
-        try {
-            return store.alterIsr(nodeId, brokerEpoch.getAsLong(), changes);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private synchronized List<Wish> take() {
-        List<Wish> taken = new ArrayList<>();
-        Map<PartitionId, Wish> left = new LinkedHashMap<>();
-        waiting.forEach((id, wish) -> {
-            if (taken.size() < CHANGES_MAX) {
-                taken.add(wish);
-            } else {
-                left.put(id, wish);
-            }
-        });
-        waiting = left;
-        busy = !taken.isEmpty();
-        return taken;
-    }
-
-    private void answered(List<Wish> wishes, List<IsrChangeResult> results) {
-        synchronized (this) {
-            pause = FIRST_PAUSE;
-        }
-        boolean again = false;
-        for (int i = 0; i < wishes.size(); i++) {
-            Wish wish = wishes.get(i);
+    private void onResponse(List<Request> batch, List<IsrChangeResult> results) {
+        batcher.resetBackoff();
+        List<Request> stale = new ArrayList<>();
+        for (int i = 0; i < batch.size(); i++) {
+            Request request = batch.get(i);
             IsrChangeResult result = results.get(i);
-            if (isStaleBrokerEpoch(wish.change(), result)) {
-                keep(wish);
-                again = true;
+            if (isStaleBrokerEpoch(request.change(), result)) {
+                stale.add(request);
             } else {
-                Partition partition = wish.partition();
-                partition
-                        .owner()
-                        .execute(
-                                partition,
-                                () -> partition.onIsrChangeResult(wish.change(), result, wish.lostAnswers()));
+                request.callback().onResult(result, request.responseLost());
             }
         }
-        if (again) {
-            askLater();
+        if (stale.isEmpty()) {
+            batcher.next();
         } else {
-            ask();
+            batcher.retry(stale, scheduler);
         }
     }
 
-    /** Whether the node leads and only the registration under which it asked was not its latest any more. */
+    /** Whether this node is still the leader, and the change was rejected only for its outdated broker epoch. */
     private boolean isStaleBrokerEpoch(IsrChange change, IsrChangeResult result) {
-        return result instanceof IsrChangeResult.Rejected refused
-                && refused.reason() == IsrChangeResult.Reason.NOT_LEADER
-                && refused.partition() != null
-                && refused.partition().leader() == nodeId
-                && refused.partition().leaderEpoch() == change.leaderEpoch();
+        return result instanceof IsrChangeResult.Rejected rejected
+                && rejected.reason() == IsrChangeResult.Reason.NOT_LEADER
+                && rejected.partition() != null
+                && rejected.partition().leader() == nodeId
+                && rejected.partition().leaderEpoch() == change.leaderEpoch();
     }
 
-    private void failed(List<Wish> wishes, @Nullable Throwable failure) {
+    private void onFailure(List<Request> batch, @Nullable Throwable failure) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "In-sync replicas of {0} partitions could not be agreed on, which is tried again: {1}",
-                wishes.size(),
-                failure == null ? "no answer" : failure.getMessage());
-        wishes.forEach(wish -> keep(wish.withoutAnswer()));
-        askLater();
-    }
-
-    /** To be asked again, unless the partition wants something else by now. */
-    private synchronized void keep(Wish wish) {
-        waiting.putIfAbsent(wish.change().partition(), wish);
-    }
-
-    private void askLater() {
-        Duration now;
-        synchronized (this) {
-            now = pause;
-            Duration twice = pause.multipliedBy(2);
-            pause = twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
-        }
-        scheduler.schedule(now, this::ask);
+                batch.size(),
+                failure == null ? "no response" : failure.getMessage());
+        batcher.retry(batch.stream().map(Request::afterLostResponse).toList(), scheduler);
     }
 }

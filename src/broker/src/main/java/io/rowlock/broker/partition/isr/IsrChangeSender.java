@@ -1,15 +1,20 @@
 package io.rowlock.broker.partition.isr;
 
 import io.rowlock.broker.cluster.store.IsrChange;
-import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.cluster.store.IsrChangeResult;
 
-/** Where leaders ask the metadata store for other in-sync replicas. */
+/** Sends a leader's ISR changes to the metadata store. */
 @FunctionalInterface
 public interface IsrChangeSender {
 
-    /**
-     * Has {@code change} asked for until the store answers, and {@link Partition#onIsrChangeResult} called with what it says; takes
-     * the place of what the partition proposed before and was not sent yet. Called on the partition's owner; does not block.
-     */
-    void submit(Partition partition, IsrChange change);
+    /** Receives the store's response, on any thread. */
+    @FunctionalInterface
+    interface Callback {
+
+        /** @param responseLost whether an earlier attempt got no response, so that it may still be committed */
+        void onResult(IsrChangeResult result, boolean responseLost);
+    }
+
+    /** Sends {@code change} until the store responds. Replaces an unsent change of the same partition. Does not block. */
+    void submit(IsrChange change, Callback callback);
 }

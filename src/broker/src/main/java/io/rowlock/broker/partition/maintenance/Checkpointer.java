@@ -114,7 +114,7 @@ public final class Checkpointer {
             }
             answered.run();
         };
-        partition.owner().execute(partition, () -> partition.checkpoint(answer));
+        partition.owner().execute(partition, () -> partition.maintenance().checkpoint(answer));
     }
 
     private void finishRound(Map<PartitionKey, Checkpoint> checkpoints) {

@@ -1,11 +1,10 @@
 package io.rowlock.broker.partition.storage;
 
+import io.rowlock.broker.partition.concurrent.Batcher;
 import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +20,8 @@ public final class SegmentFileDeleter {
     private static final System.Logger LOG = System.getLogger(SegmentFileDeleter.class.getName());
 
     private final Scheduler scheduler;
-    private final Executor diskPool;
-    private final Queue<Work> due = new ArrayDeque<>();
-    private boolean busy;
-    private boolean stopped;
+    private final Batcher<Work> batcher;
+    private volatile boolean stopped;
 
     private record Work(
             PartitionKey key,
@@ -33,7 +30,7 @@ public final class SegmentFileDeleter {
 
     public SegmentFileDeleter(Scheduler scheduler, Executor diskPool) {
         this.scheduler = scheduler;
-        this.diskPool = diskPool;
+        this.batcher = new Batcher<>(1, Work::segments, diskPool, batch -> run(batch.get(0)));
     }
 
     /** Marks the files as rubbish soon, and deletes them {@code delay} after that. */
@@ -42,33 +39,19 @@ public final class SegmentFileDeleter {
     }
 
     /** Nothing is begun any more. */
-    public synchronized void stop() {
+    public void stop() {
         stopped = true;
-        due.clear();
     }
 
     private void enqueue(Work work) {
-        synchronized (this) {
-            if (stopped) {
-                return;
-            }
-            due.add(work);
-            if (busy) {
-                return;
-            }
-            busy = true;
+        if (!stopped) {
+            batcher.add(work);
         }
-        diskPool.execute(this::next);
     }
 
-    private void next() {
-        Work work;
-        synchronized (this) {
-            work = due.poll();
-            if (work == null) {
-                busy = false;
-                return;
-            }
+    private void run(Work work) {
+        if (stopped) {
+            return;
         }
         try {
             Duration again = attempt(work);
@@ -76,7 +59,7 @@ public final class SegmentFileDeleter {
                 scheduler.schedule(again, () -> enqueue(new Work(work.key(), work.segments(), null)));
             }
         } finally {
-            diskPool.execute(this::next);
+            batcher.next();
         }
     }
 

@@ -125,7 +125,7 @@ class ProgressReporterTest {
 
     @Test
     void aStatementHasABound() {
-        int max = ProgressReporter.PARTITIONS_MAX;
+        int max = ChangeReporter.PARTITIONS_MAX;
         node.announce(SimulatedPartitions.topic(
                 "t",
                 1,

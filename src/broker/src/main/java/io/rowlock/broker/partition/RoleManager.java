@@ -1,0 +1,162 @@
+package io.rowlock.broker.partition;
+
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.log.PartitionLog;
+import io.rowlock.protocol.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the {@link Role} of one replica, and replaces it when the leader or the leader epoch changes. Confined to the partition's owner. */
+final class RoleManager {
+
+    private final Partition partition;
+    private final ReplicaEnvironment environment;
+    private final ReplicaLog log;
+    private final PublishedView published;
+    private final PendingAppends appends;
+
+    /** Null unless the log is open and the assignment is known. */
+    private @Nullable Role role;
+
+    private @Nullable PartitionInfo assignment;
+    /** This node's broker epoch in the metadata image that {@link #assignment} came from. */
+    private long brokerEpoch;
+
+    private boolean closing;
+
+    RoleManager(
+            Partition partition,
+            ReplicaEnvironment environment,
+            ReplicaLog log,
+            PublishedView published,
+            PendingAppends appends) {
+        this.partition = partition;
+        this.environment = environment;
+        this.log = log;
+        this.published = published;
+        this.appends = appends;
+    }
+
+    /** Null unless this replica is the leader. */
+    @Nullable
+    LeaderRole leader() {
+        partition.owner().assertOwned();
+        return role instanceof LeaderRole leader ? leader : null;
+    }
+
+    /** Null unless this replica is the leader and is not closing. */
+    @Nullable
+    LeaderRole activeLeader() {
+        return closing ? null : leader();
+    }
+
+    /** Null unless this replica is a follower and is not closing. */
+    @Nullable
+    FollowerRole activeFollower() {
+        partition.owner().assertOwned();
+        return role instanceof FollowerRole follower && !closing ? follower : null;
+    }
+
+    /** Stores the partition's metadata for the next {@link #update}. */
+    void assign(PartitionInfo newAssignment, long newBrokerEpoch) {
+        assignment = newAssignment;
+        brokerEpoch = newBrokerEpoch;
+    }
+
+    /** Takes the assigned role. Does nothing if there is no assignment yet, the log is not usable, or the replica is closing. */
+    void update(PartitionSettings settings) {
+        PartitionInfo info = assignment;
+        PartitionLog current = log.log();
+        if (info == null || current == null || !log.isUsable() || closing) {
+            return;
+        }
+        current.updateConfig(settings.log());
+        if (info.leader() == environment.nodeId()) {
+            makeLeader(info, settings.minInSyncReplicas());
+        } else {
+            makeFollower(info);
+        }
+    }
+
+    private void makeLeader(PartitionInfo info, int minInSyncReplicas) {
+        if (role instanceof LeaderRole leader && leader.epoch() == info.leaderEpoch()) {
+            leader.updateAssignment(info, minInSyncReplicas);
+            return;
+        }
+        long start = log.endOffset();
+        if (!log.change(
+                "cannot record the start of leader epoch " + info.leaderEpoch(),
+                current -> current.assignEpochStart(info.leaderEpoch(), start))) {
+            return;
+        }
+        if (role instanceof FollowerRole follower) {
+            follower.end(ErrorCode.NONE, "this replica leads");
+        } else if (role instanceof LeaderRole leader) {
+            leader.endForNextEpoch();
+        }
+        LeaderRole next = new LeaderRole(
+                partition, environment, log, published, appends, info, brokerEpoch, minInSyncReplicas, start);
+        role = next;
+        next.begin();
+    }
+
+    private void makeFollower(PartitionInfo info) {
+        if (role instanceof FollowerRole follower && follower.follows(info.leader(), info.leaderEpoch())) {
+            return;
+        }
+        if (role != null) {
+            role.end(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader moved while the append waited");
+        }
+        FollowerRole next = new FollowerRole(partition, environment, log, published, info.leader(), info.leaderEpoch());
+        role = next;
+        next.begin();
+    }
+
+    void onLogAdvanced() {
+        if (role != null && log.log() != null) {
+            role.onLogAdvanced();
+        }
+    }
+
+    /**
+     * Whether every replica is in the ISR, so that compaction may drop expired tombstones and transaction markers.
+     *
+     * <p>Such a record was committed when it got its delete horizon, {@code delete.retention.ms} ago. If the metadata is newer than
+     * that, every ISR member has the record. A follower can rely on its metadata only while the node holds its lease: without the
+     * store it keeps fetching, but does not see ISR changes.
+     */
+    boolean isFullyReplicated() {
+        LeaderRole leader = leader();
+        if (leader != null) {
+            return leader.isFullyReplicated();
+        }
+        PartitionInfo info = assignment;
+        return info != null
+                && info.inSyncReplicas().containsAll(info.replicas())
+                && environment.leaseHeld().test(brokerEpoch);
+    }
+
+    /** Whether the metadata lists this replica as offline. */
+    boolean isListedOffline() {
+        return assignment != null && assignment.offlineReplicas().contains(environment.nodeId());
+    }
+
+    /** Stops accepting requests and role changes. The current role can still acknowledge the pending appends. */
+    void beginClose() {
+        closing = true;
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /** Ends the role and rejects the pending appends. */
+    void end(ErrorCode error, String reason) {
+        Role ended = role;
+        role = null;
+        if (ended == null) {
+            appends.rejectAll(error, reason);
+        } else {
+            ended.end(error, reason);
+        }
+    }
+}
