@@ -1,10 +1,16 @@
 package io.rowlock.client;
 
-/** When a record counts as delivered. There is no producing without an answer: nobody could say what was lost. */
+/**
+ * The acknowledgement that a producer waits for. {@code acks=0} is not supported, because it cannot report lost
+ * records.
+ */
 public enum Acks {
-    /** All replicas in sync have it. Only then a retry is never written twice. */
+    /**
+     * All in-sync replicas have the record ({@code acks=all}). Only this mode is idempotent: a retry never writes a
+     * duplicate.
+     */
     ALL(-1),
-    /** The leader has it: it is lost if that fails before others have it. */
+    /** The leader has the record ({@code acks=1}). The record is lost if the leader fails before it is replicated. */
     LEADER(1);
 
     private final short code;

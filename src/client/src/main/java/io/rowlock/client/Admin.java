@@ -20,13 +20,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Looks after topics. Everything is tried again for up to a minute while brokers cannot do it, and then fails with a {@link
- * TimedOutException}; what they do not want to do fails with a {@link RefusedException}. Thread-safe, never blocks; answers come on
- * the client's event loop.
+ * Lists, describes and creates topics, and looks up offsets.
+ *
+ * <p>Each operation retries retriable errors for up to 1 minute, and then fails with a {@link TimedOutException}. Any
+ * other broker error fails it with a {@link RefusedException}. Thread-safe and non-blocking. Results arrive on the
+ * client's event loop.
  */
 public final class Admin {
 
-    /** As with Kafka's clients. */
+    /** The default of Kafka's {@code default.api.timeout.ms}. */
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final ClientLoop loop;
@@ -41,34 +43,37 @@ public final class Admin {
         this.retries = new RetryPolicy(config, loop);
     }
 
-    /** The names of all topics but Kafka's internal ones. */
+    /** Lists the names of all topics except Kafka's internal ones. */
     public Uni<Set<String>> topics() {
         return withRetries("listing topics", topics::names);
     }
 
-    /** Those of them that exist, by name. None is created by this. */
+    /** Describes topics, keyed by name. Topics that do not exist are left out, and are not created. */
     public Uni<Map<String, TopicDescription>> describeTopics(Collection<String> names) {
         List<String> some = List.copyOf(names);
         return withRetries("describing topics", () -> topics.describe(some));
     }
 
-    /** Creates them; those that exist stay as they are. */
+    /** Creates topics. A topic that already exists is left unchanged, and causes no error. */
     public Uni<Void> createTopics(Collection<NewTopic> wanted) {
         List<NewTopic> some = List.copyOf(wanted);
         return withRetries("creating topics", () -> topics.create(some));
     }
 
-    /** The offset of the first record that each has, or would have. */
+    /** Looks up the log start offset of each partition. */
     public Uni<Map<TopicPartition, Long>> earliestOffsets(Collection<TopicPartition> partitions) {
         return offsets(partitions, OffsetLookup.EARLIEST);
     }
 
-    /** The offset that the next record of each will have. */
+    /** Looks up the end offset of each partition, which is the offset of its next record. */
     public Uni<Map<TopicPartition, Long>> latestOffsets(Collection<TopicPartition> partitions) {
         return offsets(partitions, OffsetLookup.LATEST);
     }
 
-    /** The offset of the first record whose timestamp is not before the one given; where there is none, the next record's. */
+    /**
+     * Looks up the first offset of each partition whose timestamp is at or after the given one. If there is no such
+     * record, the result is the end offset.
+     */
     public Uni<Map<TopicPartition, Long>> offsetsSince(Map<TopicPartition, Long> timestampsMillis) {
         return offsets(Map.copyOf(timestampsMillis));
     }

@@ -2,14 +2,18 @@ package io.rowlock.client;
 
 import java.util.Arrays;
 
-/** How the partitions of its topics are divided among a group's members. The group takes one that all members know. */
+/**
+ * A strategy that assigns partitions to the members of a group. The group uses a strategy that all its members support.
+ */
 public enum Assignor {
     /**
-     * Of each topic, each member gets neighbouring partitions: those of topics with equally many partitions go together. Everybody gives up
-     * all partitions whenever the group changes.
+     * Gives each member a contiguous range of each topic, like Kafka's {@code RangeAssignor}. Topics with the same
+     * number of partitions are assigned alike. Every rebalance revokes all partitions.
      */
     RANGE("range", "RangeAssignor"),
-    /** Everybody keeps what need not move, and goes on reading it meanwhile (KIP-429). */
+    /**
+     * Moves as few partitions as possible. Members keep consuming the other partitions during a rebalance (KIP-429).
+     */
     COOPERATIVE_STICKY("cooperative-sticky", "CooperativeStickyAssignor");
 
     private final String protocolName;
@@ -21,8 +25,11 @@ public enum Assignor {
     }
 
     /**
-     * @param name on the wire, or that of the class in Kafka's {@code partition.assignment.strategy}, with its package or without
-     * @throws IllegalArgumentException for any other
+     * Returns the assignor with the given name.
+     *
+     * @param name the protocol name, such as {@code range}, or the simple or qualified name of the class in Kafka's
+     *     {@code partition.assignment.strategy}
+     * @throws IllegalArgumentException if the name is unknown
      */
     public static Assignor of(String name) {
         String simple = name.substring(name.lastIndexOf('.') + 1).strip();

@@ -6,19 +6,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How a client finds its cluster and deals with its brokers.
+ * The connection settings of a {@link RowlockClient}.
  *
- * @param bootstrapServers the brokers to ask first, as {@code host:port}; the others are learnt from them. A prefix such as {@code
- *     PLAINTEXT://} is ignored
- * @param clientId what brokers call the client in their logs and quotas
- * @param requestTimeout how long a broker may take to answer; afterwards the connection to it counts as broken
- * @param connectTimeout how long a connection may take to come about
- * @param metadataAgeMax how old the client's knowledge of topics and leaders may get when nothing is wrong with it
- * @param reconnectBackoff the pause after a first failed connection; each further one doubles it
- * @param reconnectBackoffMax the longest such pause
- * @param retryBackoff the pause after a first failed request; each further one doubles it
- * @param retryBackoffMax the longest such pause
- * @param inProcess whether a broker in this process, such as a test's, is reached without a socket; nothing else changes by it
+ * @param bootstrapServers the brokers to contact first, each as {@code host:port}. The client discovers the others from
+ *     them. A prefix such as {@code PLAINTEXT://} is ignored
+ * @param clientId the name of the client in the brokers' logs and quotas
+ * @param requestTimeout how long to wait for a response before closing the connection
+ * @param connectTimeout how long to wait for a connection to open
+ * @param metadataAgeMax how often metadata is refreshed when no error forces a refresh
+ * @param reconnectBackoff the delay after a failed connection attempt; it doubles with each further failure
+ * @param reconnectBackoffMax the upper limit of the reconnect delay
+ * @param retryBackoff the delay after a failed request; it doubles with each further failure
+ * @param retryBackoffMax the upper limit of the retry delay
+ * @param inProcess has no effect: the client always connects over TCP
  */
 public record ClientConfig(
         List<String> bootstrapServers,
@@ -41,9 +41,9 @@ public record ClientConfig(
     }
 
     /**
-     * With the defaults of Kafka's clients.
+     * Returns a configuration with the defaults of Kafka's clients.
      *
-     * @param bootstrapServers one or more, separated by commas
+     * @param bootstrapServers one or more addresses, separated by commas
      */
     public static ClientConfig of(String bootstrapServers) {
         return new ClientConfig(

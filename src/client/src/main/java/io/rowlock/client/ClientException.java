@@ -2,7 +2,7 @@ package io.rowlock.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that was asked of the cluster did not come about; the message says why in one sentence. */
+/** The failure of a client operation. Subclasses identify the causes that an application can handle. */
 public class ClientException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

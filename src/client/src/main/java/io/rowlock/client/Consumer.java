@@ -18,8 +18,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records. A slow subscriber slows nothing but itself. Everything comes on the client's event loop, which must not be held up;
- * what a subscriber asks for while it gets a record takes effect before the next one. Thread-safe, never blocks.
+ * Reads records as a reactive stream with backpressure. A slow subscriber does not affect other consumers or the
+ * group's heartbeats.
+ *
+ * <p>Records and results arrive on the client's event loop, which must not be blocked. A pause or seek that the
+ * subscriber calls while it handles a record takes effect before the next record. Thread-safe and non-blocking.
  */
 public final class Consumer {
 
@@ -53,20 +56,23 @@ public final class Consumer {
     }
 
     /**
-     * The records, in order within each partition. Only what the subscriber asks for makes the consumer fetch, and what is fetched and
-     * not delivered is bounded by {@link FetchConfig#bufferBytes}. May be subscribed to once, in this form or as {@link #batches}.
-     * Cancelling ends the fetching; the partitions stay assigned until the consumer is closed. Completes once it is.
+     * Returns the stream of records, in order within each partition.
      *
-     * <p>Fails, once and for good, only with what no further attempt mends: {@link RefusedException}, {@link NoOffsetException}, {@link
-     * CorruptRecordException}. Then the consumer closes itself.
+     * <p>The consumer fetches only while the subscriber has demand, and {@link FetchConfig#bufferBytes} limits the
+     * prefetched data. A consumer allows one subscription, either to this stream or to {@link #batches}. Cancelling it
+     * stops the fetching, but the partitions stay assigned until the consumer is closed. The stream completes when the
+     * consumer is closed.
+     *
+     * <p>The stream fails only with errors that a retry cannot fix: {@link RefusedException}, {@link NoOffsetException}
+     * or {@link CorruptRecordException}. The consumer then closes itself.
      */
     public Multi<IncomingRecord> records() {
         return stream(RecordQueue::poll);
     }
 
     /**
-     * The same as lists of the records that are there when one is asked for: between one and {@code recordsMax}, maybe of several
-     * partitions.
+     * Like {@link #records}, but emits lists of the records that are available at each request. A list has 1 to
+     * {@code recordsMax} records, and may mix partitions.
      */
     public Multi<List<IncomingRecord>> batches(int recordsMax) {
         if (recordsMax < 1) {
@@ -86,25 +92,31 @@ public final class Consumer {
     }
 
     /**
-     * Commits for the group. Later commits never come to be undone by earlier ones. Tried again while the coordinator moves, the group
-     * rebalances or a connection is lost. Fails with {@link NotAssignedException} if this consumer has not all of the partitions, or
-     * lost one since it was asked; with {@link RefusedException}; or with {@link TimedOutException} after {@link
-     * ConsumerConfig#apiTimeout}, when it may have been committed or not.
+     * Commits offsets for the group. An earlier commit never overwrites a later one. The commit is retried while the
+     * coordinator moves, the group rebalances or a connection is lost.
      *
-     * @throws IllegalStateException by the {@link Uni}, for a consumer without a group
+     * <p>The returned {@link Uni} fails with:
+     *
+     * <ul>
+     *   <li>{@link NotAssignedException} if a partition is not assigned to this consumer, or was lost after the call;
+     *   <li>{@link RefusedException} if the coordinator rejects the commit;
+     *   <li>{@link TimedOutException} after {@link ConsumerConfig#apiTimeout}, in which case the offsets may have been
+     *       committed;
+     *   <li>{@link IllegalStateException} if the consumer has no group.
+     * </ul>
      */
     public Uni<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         Map<TopicPartition, OffsetAndMetadata> copy = Map.copyOf(offsets);
         return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.commit(copy)));
     }
 
-    /** What the group has committed; partitions for which that is nothing are missing. Fails as {@link #commit} does. */
+    /** Fetches the group's committed offsets. Partitions without one are left out. Fails like {@link #commit}. */
     public Uni<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
         Set<TopicPartition> copy = Set.copyOf(partitions);
         return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.committed(copy)));
     }
 
-    /** Offset of the next record to be delivered, for each assigned partition whose start is known already. */
+    /** Returns the offset of the next record to deliver, for each assigned partition whose position is known. */
     public Uni<Map<TopicPartition, Long>> positions() {
         return Uni.createFrom()
                 .completionStage(() -> consumerLoop.call(() -> CompletableFuture.completedFuture(
@@ -112,8 +124,8 @@ public final class Consumer {
     }
 
     /**
-     * Delivers nothing of these partitions until they are resumed or revoked. Those that are not assigned are ignored, here and in the
-     * following methods.
+     * Stops delivering records of these partitions until they are resumed or revoked. Unassigned partitions are
+     * ignored.
      */
     public void pause(Collection<TopicPartition> partitions) {
         List<TopicPartition> some = List.copyOf(partitions);
@@ -125,25 +137,29 @@ public final class Consumer {
         consumerLoop.run(() -> consumerLoop.resume(some));
     }
 
-    /** Goes on there; what was fetched is dropped. */
+    /**
+     * Continues a partition at {@code where}, and discards its prefetched records. An unassigned partition is ignored.
+     */
     public void seek(TopicPartition partition, StartOffset where) {
         consumerLoop.run(() -> consumerLoop.seek(partition, where));
     }
 
-    /** The partitions that this consumer has now; never changes. */
+    /** Returns an immutable snapshot of the assigned partitions. */
     public Set<TopicPartition> assignment() {
         return consumerLoop.assignment().ids();
     }
 
-    /** Those of them that are paused; never changes. */
+    /** Returns an immutable snapshot of the paused partitions. */
     public Set<TopicPartition> paused() {
         return consumerLoop.assignment().paused();
     }
 
     /**
-     * Delivers nothing more, gives up all partitions ({@link RebalanceListener#revoked}), leaves the group, and completes the records.
-     * Ends after {@code limit} at the latest. Closing again waits for the same. A static member ({@link GroupConfig#instanceId}) does
-     * not leave: its place is kept until its session times out.
+     * Stops delivery, revokes all partitions ({@link RebalanceListener#revoked}), leaves the group and completes the
+     * record stream.
+     *
+     * <p>Completes after {@code limit} at the latest. A second call waits for the first. A static member
+     * ({@link GroupConfig#instanceId}) does not leave the group: it keeps its partitions until its session times out.
      */
     public Uni<Void> close(Duration limit) {
         return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.close(limit)));

@@ -4,16 +4,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a consumer reads.
+ * The settings of a {@link Consumer}.
  *
- * @param autoOffsetReset where to begin without a committed offset
- * @param isolationLevel which records of transactions are read
- * @param fetch how much is asked for
- * @param group the group that it commits for, and shares the partitions of its topics with; null for none
- * @param commitsResets whether a start that comes from {@code autoOffsetReset} is committed before the first record comes: otherwise a
- *     consumer that ends before its first commit begins elsewhere the next time, and what came meanwhile is lost with {@link
- *     OffsetReset#LATEST}
- * @param apiTimeout how long anything may take that the application waits for, retries included
+ * @param autoOffsetReset where to start when there is no committed offset, or the offset is out of range
+ * @param isolationLevel which transactional records are delivered
+ * @param fetch the sizes and wait time of fetches
+ * @param group the group that assigns partitions and stores committed offsets; null for none
+ * @param commitsResets whether an offset chosen by {@code autoOffsetReset} is committed before the first record is
+ *     delivered. Otherwise a consumer that stops before its first commit resets again, and with
+ *     {@link OffsetReset#LATEST} skips the records written in between
+ * @param apiTimeout the timeout of operations such as {@link Consumer#commit}, including retries
  */
 public record ConsumerConfig(
         OffsetReset autoOffsetReset,
@@ -29,7 +29,7 @@ public record ConsumerConfig(
         }
     }
 
-    /** Those of Kafka's consumer, without a group. */
+    /** Returns the defaults of Kafka's consumer, without a group. */
     public static ConsumerConfig defaults() {
         return new ConsumerConfig(
                 OffsetReset.LATEST,
@@ -40,7 +40,7 @@ public record ConsumerConfig(
                 Duration.ofMinutes(1));
     }
 
-    /** The same for a member of a group, with {@link GroupConfig#of}. */
+    /** Returns the defaults for a member of a group. See {@link GroupConfig#of}. */
     public static ConsumerConfig inGroup(String groupId) {
         return defaults().withGroup(GroupConfig.of(groupId));
     }

@@ -1,6 +1,9 @@
 package io.rowlock.client;
 
-/** What a partition holds there cannot be read, however often it is fetched. Whoever can do without it seeks behind it. */
+/**
+ * A partition's records cannot be decoded, even after repeated fetches. To skip them, start a consumer at a later
+ * offset.
+ */
 public final class CorruptRecordException extends ClientException {
 
     private static final long serialVersionUID = 1L;
@@ -18,7 +21,7 @@ public final class CorruptRecordException extends ClientException {
         return partition;
     }
 
-    /** Of the first record that could not be read, or of one shortly before it. */
+    /** Returns the offset of the first unreadable record, or an offset shortly before it. */
     public long offset() {
         return offset;
     }

@@ -3,13 +3,14 @@ package io.rowlock.client;
 import java.time.Duration;
 
 /**
- * How a consumer fetches. A broker returns at least one batch, however large it is.
+ * The fetch settings of a {@link Consumer}. A broker always returns at least one batch, even if it exceeds these
+ * limits.
  *
- * @param minBytes a broker waits until it has so much, for {@code maxWait} at most
- * @param maxBytes of one answer
- * @param partitionMaxBytes of one partition in one answer
- * @param maxWait how long a broker waits for records
- * @param bufferBytes what records that are asked for or not delivered yet may take together, as they are on the wire
+ * @param minBytes the amount of data that a broker waits for, up to {@code maxWait} ({@code fetch.min.bytes})
+ * @param maxBytes the size limit of a response ({@code fetch.max.bytes})
+ * @param partitionMaxBytes the size limit of one partition in a response ({@code max.partition.fetch.bytes})
+ * @param maxWait how long a broker waits for {@code minBytes} ({@code fetch.max.wait.ms})
+ * @param bufferBytes the limit on the total wire size of requested and prefetched records
  */
 public record FetchConfig(int minBytes, int maxBytes, int partitionMaxBytes, Duration maxWait, long bufferBytes) {
 
@@ -28,7 +29,7 @@ public record FetchConfig(int minBytes, int maxBytes, int partitionMaxBytes, Dur
         }
     }
 
-    /** Those of Kafka's consumer, with a buffer of 64 MiB. */
+    /** Returns the defaults of Kafka's consumer, with a buffer of 64 MiB. */
     public static FetchConfig defaults() {
         return new FetchConfig(1, MAX_BYTES, PARTITION_BYTES, Duration.ofMillis(500), BUFFER_BYTES);
     }

@@ -5,17 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a consumer takes part in a group.
+ * The group settings of a {@link Consumer}.
  *
- * @param id of the group
- * @param instanceId of this member, which makes it a static one (KIP-345): it keeps its partitions when it comes back within {@code
- *     sessionTimeout}, and has the group divide anew if it then got nothing of one of its topics; null for none
- * @param assignors in order of preference. With {@link Assignor#COOPERATIVE_STICKY} alone a rebalance takes away only what moves; such
- *     members and those of Kafka's client at its defaults can share a group
- * @param sessionTimeout after how long without a sign of life the others get the partitions
- * @param heartbeatInterval between signs of life; well below a third of {@code sessionTimeout}
- * @param rebalanceTimeout how long the group waits for a member that has to give up partitions; four fifths of it are for {@link
- *     RebalanceListener}. It is no bound on how long a record may take
+ * @param id the group id
+ * @param instanceId makes this a static member (KIP-345); null for a dynamic member. A static member keeps its
+ *     partitions if it returns within {@code sessionTimeout}. It triggers a rebalance if it then has no partition of
+ *     one of its topics
+ * @param assignors the supported assignors, in order of preference. With only {@link Assignor#COOPERATIVE_STICKY}, a
+ *     rebalance revokes only the partitions that move. Such members can share a group with Kafka consumers that use
+ *     default settings
+ * @param sessionTimeout how long the coordinator waits for a heartbeat before it reassigns this member's partitions
+ * @param heartbeatInterval the time between heartbeats; keep it well below a third of {@code sessionTimeout}
+ * @param rebalanceTimeout how long the group waits for this member in a rebalance. A {@link RebalanceListener} gets 80%
+ *     of it. It does not limit the processing time of a record
  */
 public record GroupConfig(
         String id,
@@ -41,7 +43,7 @@ public record GroupConfig(
         }
     }
 
-    /** With the timeouts of Kafka's consumer, and cooperative rebalances. */
+    /** Returns the settings for a group, with the timeouts of Kafka's consumer and cooperative rebalancing. */
     public static GroupConfig of(String id) {
         return new GroupConfig(
                 id,

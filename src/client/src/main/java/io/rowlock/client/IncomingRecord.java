@@ -4,7 +4,7 @@ import io.rowlock.protocol.record.TimestampType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A record as it was read. Its bytes are the application's. */
+/** A record that a {@link Consumer} has read. The application owns its byte arrays. */
 public final class IncomingRecord {
 
     private final TopicPartition partition;
@@ -51,7 +51,7 @@ public final class IncomingRecord {
         return offset;
     }
 
-    /** Of the leader that wrote the record; -1 if the log does not say. */
+    /** Returns the epoch of the leader that wrote the record, or -1 if it is unknown. */
     public int leaderEpoch() {
         return leaderEpoch;
     }
@@ -60,7 +60,7 @@ public final class IncomingRecord {
         return timestampMillis;
     }
 
-    /** Whose time the timestamp is. */
+    /** Returns whether the producer or the broker set the timestamp. */
     public TimestampType timestampType() {
         return timestampType;
     }
@@ -69,17 +69,17 @@ public final class IncomingRecord {
         return key;
     }
 
-    /** Null for a tombstone. */
+    /** Returns the value, or null for a tombstone. */
     public byte @Nullable [] value() {
         return value;
     }
 
-    /** In the order in which they were sent; unmodifiable. */
+    /** Returns the headers in the order in which they were sent. The list is unmodifiable. */
     public List<RecordHeader> headers() {
         return headers;
     }
 
-    /** The same record with another value and other headers, for whoever unwraps records. */
+    /** Returns a copy with another value and other headers, for example after unwrapping an envelope. */
     public IncomingRecord with(byte @Nullable [] otherValue, List<RecordHeader> otherHeaders) {
         return new IncomingRecord(
                 partition,

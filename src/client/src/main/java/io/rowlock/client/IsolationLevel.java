@@ -2,11 +2,11 @@ package io.rowlock.client;
 
 import java.util.Locale;
 
-/** Which records of transactions are read. */
+/** Selects the transactional records that a consumer reads: Kafka's {@code isolation.level}. */
 public enum IsolationLevel {
-    /** All, also those of transactions that were aborted or are still open. */
+    /** Reads all records, including those of aborted and open transactions. */
     READ_UNCOMMITTED(0),
-    /** Only those of committed transactions; nothing from the first open one on. */
+    /** Skips the records of aborted transactions, and stops before the first open transaction. */
     READ_COMMITTED(1);
 
     private final byte code;
@@ -16,8 +16,10 @@ public enum IsolationLevel {
     }
 
     /**
-     * @param name as in Kafka's configuration
-     * @throws IllegalArgumentException for any other
+     * Returns the level with the given name, ignoring case.
+     *
+     * @param name a value of Kafka's {@code isolation.level}
+     * @throws IllegalArgumentException if the name is unknown
      */
     public static IsolationLevel of(String name) {
         try {

@@ -3,22 +3,23 @@ package io.rowlock.client;
 import java.util.Map;
 
 /**
- * A topic to be created.
+ * A topic to create with {@link Admin#createTopics}.
  *
- * @param partitions how many; {@link #DEFAULT} for as many as brokers give
- * @param replicationFactor the same for the replicas of each
- * @param configs by Kafka's names
+ * @param name the topic's name
+ * @param partitions the number of partitions, or {@link #DEFAULT}
+ * @param replicationFactor the number of replicas of each partition, or {@link #DEFAULT}
+ * @param configs the topic's settings under Kafka's names, such as {@code cleanup.policy}
  */
 public record NewTopic(String name, int partitions, int replicationFactor, Map<String, String> configs) {
 
-    /** What brokers are configured to give. */
+    /** Selects the broker's default. */
     public static final int DEFAULT = -1;
 
     public NewTopic {
         configs = Map.copyOf(configs);
     }
 
-    /** With everything as brokers give it. */
+    /** Returns a topic with the broker's defaults. */
     public static NewTopic of(String name) {
         return new NewTopic(name, DEFAULT, DEFAULT, Map.of());
     }

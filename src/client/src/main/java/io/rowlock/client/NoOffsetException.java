@@ -2,7 +2,7 @@ package io.rowlock.client;
 
 import java.util.Set;
 
-/** There is no offset to read on from, and {@link OffsetReset#NONE} says not to choose one. */
+/** A partition has no valid offset to read from, and {@link OffsetReset#NONE} forbids a reset. */
 public final class NoOffsetException extends ClientException {
 
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,10 @@ package io.rowlock.client;
 
 import java.util.Set;
 
-/** The consumer does not have these partitions, or not any more: whoever has them now decides what is done there. */
+/**
+ * A commit named partitions that are not, or are no longer, assigned to this consumer. Only their current owner can
+ * commit.
+ */
 public final class NotAssignedException extends ClientException {
 
     private static final long serialVersionUID = 1L;

@@ -3,12 +3,12 @@ package io.rowlock.client;
 import io.rowlock.client.internal.metadata.LogPosition;
 
 /**
- * What a group commits for a partition.
+ * The committed offset of a partition.
  *
- * @param offset of the next record to be read, which is one more than that of the last one that is done
- * @param leaderEpoch of that last one ({@link IncomingRecord#leaderEpoch}), by which a broker can tell that its log was truncated
- *     since; -1 if it is not known
- * @param metadata a note of the application's
+ * @param offset the offset of the next record to read: the last processed offset plus 1
+ * @param leaderEpoch the {@link IncomingRecord#leaderEpoch} of the last processed record, which lets a broker detect
+ *     log truncation; -1 if it is unknown
+ * @param metadata any text that the application stores with the offset
  */
 public record OffsetAndMetadata(long offset, int leaderEpoch, String metadata) {
 
@@ -18,12 +18,12 @@ public record OffsetAndMetadata(long offset, int leaderEpoch, String metadata) {
         }
     }
 
-    /** Without an epoch and a note. */
+    /** Returns an offset without a leader epoch and with empty metadata. */
     public static OffsetAndMetadata of(long offset) {
         return new OffsetAndMetadata(offset, LogPosition.NO_EPOCH, "");
     }
 
-    /** That everything is done up to this record and with it. */
+    /** Returns the offset to commit after processing {@code record} and all records before it. */
     public static OffsetAndMetadata after(IncomingRecord record) {
         return new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), "");
     }

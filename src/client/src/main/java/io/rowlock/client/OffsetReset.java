@@ -3,16 +3,21 @@ package io.rowlock.client;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Where to read on when there is no committed offset, or the log does not have it any more: Kafka's {@code auto.offset.reset}. */
+/**
+ * Selects where a consumer starts when there is no committed offset, or the offset is out of range: Kafka's
+ * {@code auto.offset.reset}.
+ */
 public enum OffsetReset {
     EARLIEST,
     LATEST,
-    /** Nowhere: the records end with a {@link NoOffsetException}. */
+    /** Does not reset. The record stream fails with a {@link NoOffsetException}. */
     NONE;
 
     /**
-     * @param name as in Kafka's configuration
-     * @throws IllegalArgumentException for any other
+     * Returns the policy with the given name, ignoring case.
+     *
+     * @param name a value of Kafka's {@code auto.offset.reset}
+     * @throws IllegalArgumentException if the name is unknown
      */
     public static OffsetReset of(String name) {
         try {

@@ -3,7 +3,7 @@ package io.rowlock.client;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A record to be sent, in the bytes that are to be kept; they are left alone until it is delivered. */
+/** A record to send. Its byte arrays are not copied, so do not modify them until the send completes. */
 public final class OutgoingRecord {
 
     private final String topic;
@@ -14,13 +14,15 @@ public final class OutgoingRecord {
     private final List<RecordHeader> headers;
 
     /**
-     * A record with all that it can have.
+     * Creates a record.
      *
-     * @param partition where it belongs; null to have that follow from the key, as with all of Kafka's clients, and for records
-     *     without a key from chance
-     * @param timestampMillis null for the time at which it is sent
-     * @param key null for none
-     * @param value null for a tombstone
+     * @param topic the destination topic
+     * @param partition the destination partition. If it is null, the key's hash selects the partition as in Kafka's
+     *     Java client, and a record without a key goes to a random partition
+     * @param timestampMillis the timestamp, or null for the time of sending
+     * @param key the key, or null for none
+     * @param value the value, or null for a tombstone
+     * @param headers the headers, in order
      */
     public OutgoingRecord(
             String topic,
@@ -43,7 +45,7 @@ public final class OutgoingRecord {
         this.headers = List.copyOf(headers);
     }
 
-    /** One whose partition follows from its key, if it has one. */
+    /** Creates a record without headers. The key, if there is one, selects the partition. */
     public static OutgoingRecord of(String topic, byte @Nullable [] key, byte @Nullable [] value) {
         return new OutgoingRecord(topic, null, null, key, value, List.of());
     }

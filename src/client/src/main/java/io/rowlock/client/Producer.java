@@ -6,12 +6,12 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 
 /**
- * Sends records. What is sent to one partition arrives there in the order in which it was sent, whatever had to be tried again,
- * and, with {@link Acks#ALL}, once. Thread-safe, never blocks.
+ * Sends records. The records of a partition are written in the order of sending, even across retries. With
+ * {@link Acks#ALL}, retries write no duplicates. Thread-safe and non-blocking.
  */
 public final class Producer {
 
-    /** Enough for large batches of small records; {@link ProducerConfig#bufferBytes} bounds large ones. */
+    /** Enough for large batches of small records. {@link ProducerConfig#bufferBytes} limits large records. */
     private static final int IN_FLIGHT = 10_000;
 
     private final Sender sender;
@@ -21,28 +21,32 @@ public final class Producer {
     }
 
     /**
-     * Sends a record when subscribed to, and again with each further subscription. Completes when it is delivered. Fails with {@link
-     * RefusedException} if a broker does not take it, or with {@link TimedOutException} after {@link
-     * ProducerConfig#deliveryTimeout}, when it may have been written or not. While the buffer is full the record waits for room: a
-     * caller who sends much waits for outcomes too, or uses {@link #sendAll}.
+     * Sends a record each time the returned {@link Uni} is subscribed to.
      *
-     * @return its outcome, which comes on the client's event loop
+     * <p>The send fails with a {@link RefusedException} if the broker rejects the record. It fails with a
+     * {@link TimedOutException} after {@link ProducerConfig#deliveryTimeout}, in which case the record may have been
+     * written.
+     *
+     * <p>While the buffer is full, the record waits for space. To send many records, wait for earlier results or use
+     * {@link #sendAll}.
+     *
+     * @return the record's partition and offset, emitted on the client's event loop after the acknowledgement
      */
     public Uni<SentRecord> send(OutgoingRecord record) {
         return Uni.createFrom().completionStage(() -> sender.send(record));
     }
 
     /**
-     * Sends a stream of records, of which it asks for no more than can be under way. The outcomes come as they are known; the first
-     * failure ends the stream, with the records before and after it possibly delivered.
+     * Sends a stream of records with backpressure. Results are emitted in completion order. The first failure ends the
+     * stream; records before and after the failed one may have been written.
      */
     public Multi<SentRecord> sendAll(Multi<OutgoingRecord> records) {
         return records.onItem().transformToUni(this::send).merge(IN_FLIGHT);
     }
 
     /**
-     * Takes no more records. Completes when all others are delivered or have failed: after {@code limit} at the latest, when the
-     * remaining ones fail.
+     * Rejects new records, and completes when all pending records are delivered or have failed. Records that are still
+     * pending after {@code limit} fail.
      */
     public Uni<Void> close(Duration limit) {
         return Uni.createFrom().completionStage(() -> sender.close(limit));

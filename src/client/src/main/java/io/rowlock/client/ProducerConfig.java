@@ -4,15 +4,15 @@ import io.rowlock.protocol.record.CompressionType;
 import java.time.Duration;
 
 /**
- * How a producer delivers.
+ * The settings of a {@link Producer}.
  *
- * @param acks when a record counts as delivered
- * @param compression of batches
- * @param batchBytesMax how much of one partition goes together at most, before compression. A topic that takes less finds its
- *     batches cut in halves until they fit
- * @param recordBytesMax the largest record that is tried
- * @param bufferBytes what records that are not delivered may take together; further ones wait for room
- * @param deliveryTimeout how long a record may take, waiting and retries included
+ * @param acks the acknowledgement that completes a send
+ * @param compression the compression of batches
+ * @param batchBytesMax the size limit of a partition's batch, before compression. If the topic's limit is lower, the
+ *     producer halves its batches until they fit
+ * @param recordBytesMax the size limit of a record; a larger record fails without being sent
+ * @param bufferBytes the limit on the total size of undelivered records; further records wait for space
+ * @param deliveryTimeout the timeout of a send, including waiting and retries
  */
 public record ProducerConfig(
         Acks acks,
@@ -22,7 +22,7 @@ public record ProducerConfig(
         long bufferBytes,
         Duration deliveryTimeout) {
 
-    /** Below what a topic takes by default, with room for what surrounds the records. */
+    /** Below a topic's default {@code max.message.bytes}, with room for the batch header. */
     private static final int BATCH_BYTES = 1_000_000;
 
     private static final int RECORD_BYTES = 1024 * 1024;
@@ -39,7 +39,7 @@ public record ProducerConfig(
         }
     }
 
-    /** Delivered by all replicas in sync, not compressed, within two minutes. */
+    /** Returns the defaults: {@link Acks#ALL}, no compression, and a delivery timeout of 2 minutes. */
     public static ProducerConfig defaults() {
         return new ProducerConfig(
                 Acks.ALL, CompressionType.NONE, BATCH_BYTES, RECORD_BYTES, BUFFER_BYTES, Duration.ofMinutes(2));

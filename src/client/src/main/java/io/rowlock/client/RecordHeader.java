@@ -2,13 +2,18 @@ package io.rowlock.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** A header of a record. A record may have several of one name. */
+/** A record header. A record may have several headers with the same name. */
 public final class RecordHeader {
 
     private final String name;
     private final byte @Nullable [] value;
 
-    /** @param value left alone by both sides */
+    /**
+     * Creates a header.
+     *
+     * @param name the header's name
+     * @param value the header's value, or null. The array is not copied, so do not modify it
+     */
     public RecordHeader(String name, byte @Nullable [] value) {
         this.name = name;
         this.value = value;

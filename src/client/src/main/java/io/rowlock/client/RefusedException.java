@@ -2,7 +2,7 @@ package io.rowlock.client;
 
 import io.rowlock.protocol.ErrorCode;
 
-/** A broker refused it, for a reason that does not pass by itself. */
+/** A broker rejected a request with an error that is not retriable. */
 public final class RefusedException extends ClientException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class RefusedException extends ClientException {
         this.errorCode = errorCode;
     }
 
-    /** Kafka's name for the reason. */
+    /** Returns the Kafka error code. */
     public ErrorCode errorCode() {
         return errorCode;
     }

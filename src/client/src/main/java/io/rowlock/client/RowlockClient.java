@@ -26,15 +26,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * An application's way to one cluster, whose connections and knowledge its producers and consumers share. It works on the application's
- * Vert.x: on one event loop, and on worker threads where batches are compressed or opened. Connections are made when they are needed, so
- * that a cluster which cannot be reached fails nothing here. Thread-safe, never blocks.
+ * The entry point of the reactive client. Its producers, consumers and admin clients share the connections and metadata
+ * of one cluster.
+ *
+ * <p>The client runs on one event loop of the application's Vert.x, and uses worker threads for compression and
+ * decompression. It connects on demand, so creating a client succeeds even if the cluster is unreachable. Thread-safe
+ * and non-blocking.
  */
 public final class RowlockClient {
 
     private static final System.Logger LOG = System.getLogger(RowlockClient.class.getName());
 
-    /** The producers bound what they send themselves, by their buffers. */
+    /** Generous, because each producer's buffer already limits what it sends. */
     private static final int UNSENT_BYTES_MAX = 256 << 20;
 
     private static final int RESPONSE_BYTES_MAX = 100 << 20;
@@ -54,7 +57,7 @@ public final class RowlockClient {
         this.cluster = new ClientMetadata(config, connections, loop);
     }
 
-    /** A client on {@code vertx}, which outlives it. */
+    /** Creates a client. Close the client before closing {@code vertx}. */
     public static RowlockClient create(Vertx vertx, ClientConfig config) {
         for (String server : config.bootstrapServers()) {
             if (BrokerAddress.hasSecureProtocolPrefix(server)) {
@@ -93,17 +96,17 @@ public final class RowlockClient {
                 new BoundedLog(LOG, clock, LOG_LINES_MAX, LOG_LINES_PERIOD));
     }
 
-    /** A producer of its own: what different ones send to a partition has no order among them. */
+    /** Creates a producer. Records from different producers have no guaranteed order within a partition. */
     public Producer producer(ProducerConfig producerConfig) {
         return new Producer(new Sender(producerConfig, config, cluster, loop));
     }
 
-    /** See {@link #consumer(ConsumerConfig, Subscription, RebalanceListener)}. */
+    /** Creates a consumer without a {@link RebalanceListener}. */
     public Consumer consumer(ConsumerConfig consumerConfig, Subscription subscription) {
         return consumer(consumerConfig, subscription, RebalanceListener.NONE);
     }
 
-    /** A consumer of its own, which asks for nothing until its records are subscribed to. */
+    /** Creates a consumer. It sends no requests until its records are subscribed to. */
     public Consumer consumer(ConsumerConfig consumerConfig, Subscription subscription, RebalanceListener listener) {
         return new Consumer(consumerConfig, subscription, listener, config, cluster, loop);
     }
@@ -112,22 +115,27 @@ public final class RowlockClient {
         return new Admin(config, cluster, loop);
     }
 
-    /** Looks for the cluster until it is found, so that {@link #isConnected} tells something before there is anything to do. */
+    /**
+     * Connects in the background and retries until it succeeds, so that {@link #isConnected} is meaningful for an idle
+     * client.
+     */
     public void connect() {
         loop.loop().execute(cluster::refresh);
     }
 
-    /** Runs tasks where answers and callbacks come: one after the other, and none that takes its time. */
+    /**
+     * Returns the event loop on which results and callbacks run. It runs tasks one at a time, and they must not block.
+     */
     public Executor eventLoop() {
         return loop.loop();
     }
 
-    /** Whether a connection to any broker is open. */
+    /** Returns whether a connection to any broker is open. */
     public boolean isConnected() {
         return connections.hasOpenConnection();
     }
 
-    /** Closes the connections, once producers and consumers are closed. What they still have under way fails. */
+    /** Closes all connections. Close producers and consumers first, because their pending operations fail. */
     public Uni<Void> close() {
         return Uni.createFrom().completionStage(() -> {
             CompletableFuture<Void> closed = new CompletableFuture<>();

@@ -1,10 +1,13 @@
 package io.rowlock.client;
 
 /**
- * Where a record is kept.
+ * The result of a successful send.
  *
- * @param offset {@link #UNKNOWN} where the broker does not remember it: it had the record already, because an answer was lost
- * @param timestampMillis as consumers see it
+ * @param topic the topic that has the record
+ * @param partition the partition that has the record
+ * @param offset the record's offset. It is {@link #UNKNOWN} if the broker recognized a retry as a duplicate and no
+ *     longer knows the offset
+ * @param timestampMillis the timestamp that consumers see
  */
 public record SentRecord(String topic, int partition, long offset, long timestampMillis) {
 

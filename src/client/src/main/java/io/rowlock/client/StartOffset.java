@@ -2,13 +2,13 @@ package io.rowlock.client;
 
 import io.rowlock.client.internal.metadata.OffsetLookup;
 
-/** Where to begin to read a partition. Immutable. */
+/** The position at which a consumer starts to read a partition. Immutable. */
 public final class StartOffset {
 
-    /** How {@link #value} is meant. */
+    /** The meaning of {@link #value}. */
     public enum Kind {
         OFFSET,
-        /** As ListOffsets takes them: milliseconds, or {@link OffsetLookup#EARLIEST} and {@link OffsetLookup#LATEST}. */
+        /** As in ListOffsets: milliseconds, {@link OffsetLookup#EARLIEST} or {@link OffsetLookup#LATEST}. */
         TIMESTAMP,
         COMMITTED
     }
@@ -25,17 +25,17 @@ public final class StartOffset {
         this.value = value;
     }
 
-    /** At the first record that is there. */
+    /** Starts at the first available record. */
     public static StartOffset earliest() {
         return EARLIEST;
     }
 
-    /** Behind the last record that is there. */
+    /** Starts after the last available record. */
     public static StartOffset latest() {
         return LATEST;
     }
 
-    /** At that offset; where the log does not have it, {@link ConsumerConfig#autoOffsetReset} counts. */
+    /** Starts at an offset. If it is out of range, {@link ConsumerConfig#autoOffsetReset} applies. */
     public static StartOffset at(long offset) {
         if (offset < 0) {
             throw new IllegalArgumentException("an offset is 0 or more, not " + offset);
@@ -43,7 +43,10 @@ public final class StartOffset {
         return new StartOffset(Kind.OFFSET, offset);
     }
 
-    /** At the first record whose timestamp is not before that one; behind the last record if there is none. */
+    /**
+     * Starts at the first record whose timestamp is at or after the given one, or after the last record if there is
+     * none.
+     */
     public static StartOffset since(long timestampMillis) {
         if (timestampMillis < 0) {
             throw new IllegalArgumentException("a timestamp is 0 or more, not " + timestampMillis);
@@ -51,7 +54,7 @@ public final class StartOffset {
         return new StartOffset(Kind.TIMESTAMP, timestampMillis);
     }
 
-    /** Where the group committed last, or else as {@link ConsumerConfig#autoOffsetReset} says. */
+    /** Starts at the group's committed offset. If there is none, {@link ConsumerConfig#autoOffsetReset} applies. */
     public static StartOffset committed() {
         return COMMITTED;
     }

@@ -5,10 +5,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a consumer reads. Immutable. */
+/** Selects the topics or partitions that a consumer reads. Immutable. */
 public sealed interface Subscription {
 
-    /** The partitions of these topics that the group gives to this consumer. Topics that do not exist are created if brokers do that. */
+    /**
+     * Subscribes to topics, whose partitions the group assigns. Missing topics are created if the broker allows
+     * auto-creation.
+     */
     static Subscription topics(Collection<String> topics) {
         if (topics.isEmpty()) {
             throw new IllegalArgumentException("a consumer needs at least one topic");
@@ -17,23 +20,26 @@ public sealed interface Subscription {
     }
 
     /**
-     * The same for all topics whose whole name matches, but for Kafka's internal ones. New ones are found within {@link
-     * ClientConfig#metadataAgeMax}.
+     * Subscribes to all topics whose whole name matches the pattern, except Kafka's internal topics. New topics are
+     * discovered within {@link ClientConfig#metadataAgeMax}.
      */
     static Subscription matching(Pattern pattern) {
         return matching(pattern, Set.of());
     }
 
     /**
-     * The same but for some topics.
+     * Like {@link #matching(Pattern)}, with exclusions.
      *
-     * @param except names that do not count as matching
+     * @param except the names of topics to leave out
      */
     static Subscription matching(Pattern pattern, Set<String> except) {
         return new Matching(pattern, Set.copyOf(except));
     }
 
-    /** Exactly these partitions, each from there on. A group is of use for commits alone then. */
+    /**
+     * Reads exactly these partitions, each from its start offset. A group, if configured, is used only for committed
+     * offsets.
+     */
     static Subscription partitions(Map<TopicPartition, StartOffset> partitions) {
         if (partitions.isEmpty()) {
             throw new IllegalArgumentException("a consumer needs at least one partition");
@@ -41,10 +47,10 @@ public sealed interface Subscription {
         return new Partitions(Map.copyOf(partitions));
     }
 
-    /** See {@link #topics}. */
+    /** A subscription by topic names. See {@link #topics}. */
     record Topics(Set<String> names) implements Subscription {}
 
-    /** See {@link #matching}. */
+    /** A subscription by pattern. See {@link #matching(Pattern, Set)}. */
     record Matching(Pattern pattern, Set<String> except) implements Subscription {
 
         public boolean has(String topic) {
@@ -52,6 +58,6 @@ public sealed interface Subscription {
         }
     }
 
-    /** See {@link #partitions}. */
+    /** A manual assignment. See {@link #partitions}. */
     record Partitions(Map<TopicPartition, StartOffset> starts) implements Subscription {}
 }

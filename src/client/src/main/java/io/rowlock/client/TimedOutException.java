@@ -2,7 +2,7 @@ package io.rowlock.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** It did not come about in the time that it was given. Whether a broker acted upon it may be unknown. */
+/** An operation did not complete within its timeout. A broker may still have processed it. */
 public final class TimedOutException extends ClientException {
 
     private static final long serialVersionUID = 1L;

@@ -1,9 +1,10 @@
 package io.rowlock.client;
 
 /**
- * A topic that exists.
+ * The description of an existing topic.
  *
- * @param partitions how many it has
- * @param replicationFactor of the partition with the fewest replicas
+ * @param name the topic's name
+ * @param partitions the number of partitions
+ * @param replicationFactor the smallest number of replicas among the partitions
  */
 public record TopicDescription(String name, int partitions, int replicationFactor) {}

@@ -1,9 +1,10 @@
 package io.rowlock.client;
 
 /**
- * One partition of a topic.
+ * Identifies one partition of a topic.
  *
- * @param partition from 0 on
+ * @param topic the topic's name
+ * @param partition the partition's index, starting at 0
  */
 public record TopicPartition(String topic, int partition) {
 

@@ -1,8 +1,9 @@
 /**
- * A client for Kafka's protocol that never blocks and has no thread of its own: {@link io.rowlock.client.RowlockClient}.
+ * A non-blocking client for Kafka's protocol. Start with {@link io.rowlock.client.RowlockClient}.
  *
- * <p>All state of a client belongs to one event loop of the application's Vert.x ({@link io.rowlock.client.internal.ClientLoop}); classes
- * that say "confined" are used there alone. What comes back to the application comes there, too.
+ * <p>The client has no threads of its own. It runs on one event loop of the application's Vert.x, where it also
+ * delivers records, results and callbacks. The packages below {@code io.rowlock.client.internal} are not part of the
+ * API.
  */
 @NullMarked
 package io.rowlock.client;

@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What groups with members consume. */
+/** Finds the topics that groups with active members consume. */
 final class ActiveGroups {
 
     private static final String STABLE = "Stable";
@@ -22,7 +22,10 @@ final class ActiveGroups {
 
     private ActiveGroups() {}
 
-    /** Which of {@code topics} they consume: all where a group does not say, as while it rebalances. */
+    /**
+     * Returns the consumed subset of {@code topics}. Returns all of them if a group's subscription is unknown, as in a
+     * rebalance.
+     */
     static Set<String> topicsOf(Requests requests, List<String> groups, Set<String> topics) {
         if (groups.isEmpty()) {
             return Set.of();
@@ -48,7 +51,7 @@ final class ActiveGroups {
             throw new MalformedMessageException("consumer " + member.memberId() + " does not say what it consumes");
         }
         bytes.skipBytes(Short.BYTES);
-        // Every version begins with what version 0 is.
+        // Every version starts with the fields of version 0.
         return ConsumerProtocolSubscription.read(bytes, (short) 0).topics();
     }
 }

@@ -6,15 +6,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for what the engine does without blocking. */
+/** Blocks until an asynchronous operation of the broker completes. */
 final class Blocking {
 
-    /** Everything is in this process: what takes longer will not come. */
+    /** Everything runs in this process, so an operation that takes longer is stuck. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private Blocking() {}
 
-    /** @param what is waited for, as the subject of a sentence */
+    /** @param what names the operation, as the subject of an error message */
     static <T> T await(String what, CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

@@ -18,10 +18,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the broker as Kafka's admin client would, so that the same rules hold. Blocks. */
+/**
+ * Sends admin requests to the embedded broker over Kafka's protocol, so that the usual validation applies. All methods
+ * block.
+ */
 final class BrokerAdmin {
 
-    /** Kafka's mark for the broker's default. */
+    /** Selects the broker's default replication factor. */
     private static final short DEFAULT_REPLICATION = -1;
 
     private final BrokerRuntime engine;
@@ -30,14 +33,14 @@ final class BrokerAdmin {
         this.engine = engine;
     }
 
-    /** Requests on one connection. */
+    /** Sends requests on one connection. */
     interface Requests {
 
-        /** @param response the type of the answer to {@code api} */
+        /** @param response the response type of {@code api} */
         <R extends ApiMessage> R send(ApiKey api, ApiMessage request, Class<R> response);
     }
 
-    /** What is done on one connection. */
+    /** A sequence of requests on one connection. */
     interface Operation {
         void run(Requests requests);
     }
@@ -78,7 +81,7 @@ final class BrokerAdmin {
         });
     }
 
-    /** All there are. */
+    /** Lists all topics. */
     static List<MetadataResponseTopic> topics(Requests requests) {
         return requests.send(ApiKey.METADATA, new MetadataRequest().setTopics(null), MetadataResponse.class)
                 .topics();
@@ -88,7 +91,7 @@ final class BrokerAdmin {
         tryToCreate(requests, topics).forEach(BrokerAdmin::check);
     }
 
-    /** Creates those whose names are free, and returns the others' names. */
+    /** Creates the topics that do not exist, and returns the names of the others. */
     static Set<String> createIfAbsent(Requests requests, List<TopicToCreate> topics) {
         Set<String> taken = new HashSet<>();
         for (CreatableTopicResult result : tryToCreate(requests, topics)) {

@@ -22,21 +22,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Empties a broker for the next test. Topics that somebody consumes in a group at this moment are only emptied: deleted, they
- * would cost their consumers a look for new ones, which takes longer than a test.
+ * Empties a broker for the next test. Topics that an active group consumes only lose their records: their consumers
+ * would take longer than a test to discover a re-created topic.
  */
 final class BrokerReset {
 
-    /** Everything that consumers can see. */
+    /** The DeleteRecords offset that stands for the high watermark. */
     private static final long ALL_RECORDS = -1;
 
-    /** Each takes milliseconds, and a producer asks for its topic ten times in a second. */
+    /** An attempt takes milliseconds, and a producer requests a missing topic 10 times per second. */
     private static final int ATTEMPTS_MAX = 10;
 
     private final BrokerAdmin administration;
     private final List<TopicToCreate> declared;
 
-    /** @param declared are there afterwards in any case */
+    /** @param declared the topics that must exist after the reset */
     BrokerReset(BrokerAdmin administration, List<TopicToCreate> declared) {
         this.administration = administration;
         this.declared = declared;
@@ -62,7 +62,7 @@ final class BrokerReset {
                         .toList());
     }
 
-    /** A producer that goes on asks for its topic, which creates it with the broker's defaults: that one has to go again. */
+    /** A running producer may auto-create a declared topic with the broker's defaults. That topic is deleted again. */
     private static void create(Requests requests, List<TopicToCreate> topics) {
         List<TopicToCreate> missing = topics;
         for (int attempt = 1; attempt < ATTEMPTS_MAX && !missing.isEmpty(); attempt++) {
@@ -79,7 +79,7 @@ final class BrokerReset {
         return topics.stream().map(topic -> String.valueOf(topic.name())).collect(Collectors.toSet());
     }
 
-    /** Returns those that have members, and stay. */
+    /** Deletes the empty groups, and returns those that have members. */
     private static List<String> deleteGroups(Requests requests) {
         List<String> groups =
                 requests.send(ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse.class).groups().stream()

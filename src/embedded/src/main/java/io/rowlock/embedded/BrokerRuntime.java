@@ -26,21 +26,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The engine of a node, with a cluster around it that is made of memory. */
+/** Assembles and runs the broker of a single-node cluster, with in-memory metadata and group stores. */
 final class BrokerRuntime implements AutoCloseable {
 
-    /** Only this machine can connect: there is no authentication. */
+    /** Loopback only, because there is no authentication. */
     static final String HOST = "127.0.0.1";
 
     static final int NODE_ID = 1;
 
     private static final System.Logger LOG = System.getLogger(BrokerRuntime.class.getName());
     private static final String LISTENER = "client";
-    /** The application needs the processors too. */
+    /** Leaves CPU time for the application. */
     private static final int EVENT_LOOPS = 2;
-    /** The store is in memory and tells of every change at once: nothing is found out by asking. */
+    /** The in-memory store announces every change at once, so polling finds nothing new. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    /** Nobody else wants it, and a debugger may stop this process for long. */
+    /** Long, because no other node competes for it, and a debugger may suspend the process. */
     private static final Duration LEASE = Duration.ofHours(1);
 
     private static final int ANSWER_BYTES_MAX = 100 << 20;
@@ -49,7 +49,7 @@ final class BrokerRuntime implements AutoCloseable {
     private final SystemClock clock = new SystemClock();
     private final SystemRandom random = new SystemRandom();
     private final Vertx vertx = newVertx();
-    /** One for all connections: each would keep buffers of its own until the event loops end. */
+    /** Shared by all admin connections. Each network keeps its own buffers until the event loops stop. */
     private final TcpPeerNetwork network = new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "rowlock-embedded");
 
     private final int port;
@@ -69,10 +69,10 @@ final class BrokerRuntime implements AutoCloseable {
     }
 
     /**
-     * Blocks until clients are served.
+     * Starts the broker, and blocks until it serves clients.
      *
-     * @param wantedPort 0 for any
-     * @param kept where data stays when the broker ends; null for temporary data
+     * @param wantedPort 0 for any free port
+     * @param dataDirectory null for temporary data
      */
     static BrokerRuntime start(int wantedPort, @Nullable Path kept, BrokerSettings settings) {
         try {
@@ -126,7 +126,7 @@ final class BrokerRuntime implements AutoCloseable {
                 NODE_ID, directory.id(), null, Map.of(LISTENER, new Endpoint(HOST, port, "PLAINTEXT")), LEASE);
     }
 
-    /** Without what Vert.x has for files, which costs time at the start and leaves a directory behind. */
+    /** Disables Vert.x's file cache, which slows the start and leaves a directory behind. */
     private static Vertx newVertx() {
         return Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
@@ -143,12 +143,12 @@ final class BrokerRuntime implements AutoCloseable {
         return port;
     }
 
-    /** Connects as any client does; the caller closes the connection. */
+    /** Opens a client connection, which the caller must close. */
     PeerConnection connect() {
         return Blocking.await("A connection to the broker", network.connect(HOST, port, Blocking.TIMEOUT));
     }
 
-    /** After a failed start: what goes wrong now must not hide why. */
+    /** Cleans up after a failed start, without hiding its cause. */
     private void closeAfterFailure(Throwable reason) {
         try {
             parts.close();

@@ -3,27 +3,27 @@ package io.rowlock.embedded;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What was started, to be ended in reverse order. Not thread-safe. */
+/** Closes resources in the reverse order of their start. Not thread-safe. */
 final class CloseableStack implements AutoCloseable {
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
-    /** Has {@code end} run before the ends of all that was started earlier. */
+    /** Adds a resource, which is closed before all earlier ones. */
     void add(AutoCloseable end) {
         started.push(end);
     }
 
-    /** Ends everything, also where something fails or this thread is interrupted; throws the first failure then. */
+    /** Closes all resources, even after a failure or an interrupt, and then throws the first failure. */
     @Override
     public void close() {
         EmbeddedBrokerException failure = null;
-        // As a test that ran out of time is: what waits for the end of something would give up at once.
+        // A test that timed out is interrupted, which would abort every wait for a resource to close.
         boolean isInterrupted = Thread.interrupted();
         while (!started.isEmpty()) {
             try {
                 started.pop().close();
             } catch (Exception e) {
-                // Some say it by the exception alone.
+                // Some resources report an interrupt only by the exception.
                 isInterrupted |= Thread.interrupted() || e instanceof InterruptedException;
                 if (failure == null) {
                     failure = new EmbeddedBrokerException("The broker did not stop cleanly: " + e, e);

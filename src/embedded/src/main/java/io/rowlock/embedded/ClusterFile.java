@@ -19,24 +19,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** What a cluster of one node knows of itself, in a file of its data directory. */
+/** Stores the metadata of a single-node cluster in a file in its data directory. */
 final class ClusterFile {
 
     private static final String NAME = ForeignDirectories.EMBEDDED_FILE;
-    /** Every data directory has it, whoever made it. */
+    /** Every data directory has this file, whether a node or an embedded broker created it. */
     private static final String IDENTITY = "meta.properties";
 
     private final SnapshotFile file;
 
-    /** @param disk may leave syncing out: then the file survives the process, and not the machine */
+    /** @param disk may skip fsync; the file then survives a process crash, but not a power loss */
     ClusterFile(Disk disk, Path root) {
         this.file = new SnapshotFile(disk, root.resolve(NAME));
     }
 
     /**
-     * Makes a directory that is empty, or not there, one for an embedded broker.
+     * Marks an empty or missing directory as an embedded broker's.
      *
-     * @throws EmbeddedBrokerException if it is another node's, whose topics nobody here would know
+     * @throws EmbeddedBrokerException if the directory belongs to a node whose metadata is in PostgreSQL
      */
     static void claim(Disk disk, Path root) throws IOException {
         if (disk.exists(root.resolve(NAME))) {
@@ -52,7 +52,7 @@ final class ClusterFile {
         disk.replace(root.resolve(NAME), new byte[0]);
     }
 
-    /** {@link MetadataImage#EMPTY} where no broker has got so far yet. */
+    /** Returns {@link MetadataImage#EMPTY} if no metadata has been written yet. */
     MetadataImage read() throws IOException {
         return file.read(MetadataImage.EMPTY, ClusterFile::image);
     }

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A broker in this JVM, which any Kafka client uses by {@link #bootstrapServers()}. Several of them know nothing of each
- * other. Thread-safe; methods block, and are not for event loops.
+ * A broker inside this JVM. Any Kafka client can connect to it at {@link #bootstrapServers()}.
+ *
+ * <p>Several embedded brokers are independent of each other. Thread-safe. The methods block, so do not call them on an
+ * event loop.
  */
 public final class EmbeddedBroker implements AutoCloseable {
 
@@ -23,38 +25,38 @@ public final class EmbeddedBroker implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Says what the broker is to be like. */
+    /** Returns a builder for a broker with a custom port, data directory, settings or topics. */
     public static EmbeddedBrokerBuilder builder() {
         return new EmbeddedBrokerBuilder();
     }
 
-    /** Starts one at a free port, with data that goes when it is closed. */
+    /** Starts a broker on a free port. Its data is deleted when it is closed. */
     public static EmbeddedBroker start() {
         return builder().start();
     }
 
-    /** What clients take as {@code bootstrap.servers}. */
+    /** Returns the value for a client's {@code bootstrap.servers}. */
     public String bootstrapServers() {
         return BrokerRuntime.HOST + ":" + engine.port();
     }
 
-    /** Where it listens, on 127.0.0.1. */
+    /** Returns the port on which the broker listens at 127.0.0.1. */
     public int port() {
         return engine.port();
     }
 
     /**
-     * Creates a topic; returns when clients can use it.
+     * Creates a topic, and returns when clients can use it.
      *
-     * @param partitions 1 or more
-     * @throws EmbeddedBrokerException if there is one of that name, or the name cannot be one
+     * @param partitions the number of partitions, at least 1
+     * @throws EmbeddedBrokerException if the topic already exists, or the name is invalid
      */
     public void createTopic(String name, int partitions) {
         createTopic(name, partitions, Map.of());
     }
 
     /**
-     * As {@link #createTopic(String, int)}.
+     * Like {@link #createTopic(String, int)}, with topic settings.
      *
      * @param configs the topic's settings under Kafka's names, such as {@code cleanup.policy}
      */
@@ -63,10 +65,12 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * Makes the broker as it was after its start, within milliseconds: without topics but those that it was started with, which
-     * are empty, and without groups and committed offsets. What a group still consumes that has members at this moment stays,
-     * because its application goes on: such topics lose their records alone, and their offsets go on. Producers without a group
-     * find their topics created anew. Settings of the broker that were changed at run time stay.
+     * Returns the broker to its initial state, within milliseconds. Deletes all topics, groups and committed offsets,
+     * and re-creates the topics declared on the builder.
+     *
+     * <p>A group with active members is retained, because its application is still running. Its topics only lose their
+     * records, and their offsets continue. A running producer auto-creates its topic again. Broker settings that were
+     * changed at run time are retained.
      */
     public void reset() {
         new BrokerReset(administration, declared).run();
@@ -76,7 +80,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         administration.createMissing(declared);
     }
 
-    /** Stops the broker, and deletes its data if that is temporary. Does nothing the second time. */
+    /** Stops the broker, and deletes its data if the data is temporary. Later calls do nothing. */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -87,7 +91,7 @@ public final class EmbeddedBroker implements AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(atExit);
             } catch (IllegalStateException exitHasBegun) {
-                // Then the hook finds nothing left to do.
+                // The hook will find the broker closed.
             }
         }
         engine.close();

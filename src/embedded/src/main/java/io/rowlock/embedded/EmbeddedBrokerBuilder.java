@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an embedded broker is to be like. May start several brokers, one after the other; not thread-safe. */
+/** Configures and starts an {@link EmbeddedBroker}. One builder can start several brokers in turn. Not thread-safe. */
 public final class EmbeddedBrokerBuilder {
 
-    /** Nobody who waits for a test wants Kafka's three seconds before each group's first rebalance. */
+    /** Kafka's default would delay each group's first rebalance in a test by 3 seconds. */
     private static final Map<String, String> DEFAULTS = Map.of("group.initial.rebalance.delay.ms", "0");
 
     private final Map<String, String> settings = new HashMap<>(DEFAULTS);
@@ -22,7 +22,7 @@ public final class EmbeddedBrokerBuilder {
 
     EmbeddedBrokerBuilder() {}
 
-    /** Where to listen, on 127.0.0.1; 0, the default, for any free port. */
+    /** Sets the port to listen on at 127.0.0.1. The default, 0, selects a free port. */
     public EmbeddedBrokerBuilder port(int number) {
         if (number < 0 || number > 65_535) {
             throw new IllegalArgumentException("a port is 0 to 65535, not " + number);
@@ -32,37 +32,41 @@ public final class EmbeddedBrokerBuilder {
     }
 
     /**
-     * Keeps records, topics, settings and committed offsets in a directory, which is created if there is none: the next broker
-     * that is started with it goes on, also after this process was killed. After a crash of the machine the latest may be
-     * missing. Without this the data is temporary.
+     * Persists records, topics, settings and committed offsets in a directory, which is created if necessary. Without a
+     * directory, the data is temporary.
+     *
+     * <p>The next broker that starts with the directory continues from this data, even if the process was killed. After
+     * a crash of the machine, the latest writes may be missing.
      */
     public EmbeddedBrokerBuilder dataDirectory(Path directory) {
         dataDirectory = directory;
         return this;
     }
 
-    /** Sets one of Kafka's broker settings, such as {@code num.partitions}; checked by {@link #start()}. */
+    /** Sets one of Kafka's broker settings, such as {@code num.partitions}. {@link #start()} validates it. */
     public EmbeddedBrokerBuilder setting(String name, String value) {
         settings.put(name, value);
         return this;
     }
 
-    /** Has the broker start with a topic, unless kept data has it; it is there again after each {@link EmbeddedBroker#reset()}. */
+    /**
+     * Declares a topic. It is created at the start unless it exists, and again by each {@link EmbeddedBroker#reset()}.
+     */
     public EmbeddedBrokerBuilder topic(String name, int partitions) {
         return topic(name, partitions, Map.of());
     }
 
-    /** As {@link #topic(String, int)}, with settings of the topic under Kafka's names, such as {@code cleanup.policy}. */
+    /** Like {@link #topic(String, int)}, with topic settings under Kafka's names, such as {@code cleanup.policy}. */
     public EmbeddedBrokerBuilder topic(String name, int partitions, Map<String, String> configs) {
         topics.add(new TopicToCreate(name, partitions, configs));
         return this;
     }
 
     /**
-     * Starts the broker; returns once clients are served.
+     * Starts the broker, and returns when it serves clients.
      *
-     * @throws EmbeddedBrokerException if a setting is not one of Kafka's or cannot have its value, the port is taken, or the data
-     *     cannot be written
+     * @throws EmbeddedBrokerException if a setting is unknown or invalid, the port is in use, or the data cannot be
+     *     written
      */
     public EmbeddedBroker start() {
         EmbeddedBroker broker =

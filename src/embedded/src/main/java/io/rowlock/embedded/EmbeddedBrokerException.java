@@ -2,7 +2,7 @@ package io.rowlock.embedded;
 
 import org.jspecify.annotations.Nullable;
 
-/** An embedded broker could not be started, or did not do what was asked; the message says why in one sentence. */
+/** An embedded broker failed to start, to stop or to carry out an operation. The message gives the cause. */
 public final class EmbeddedBrokerException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

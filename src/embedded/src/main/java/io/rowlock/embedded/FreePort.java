@@ -7,13 +7,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Finds a port that nobody listens on. Not one that the operating system gives out itself: the broker says where it is before
- * it listens, and until then an outgoing connection could get such a port.
+ * Finds a free port below the ephemeral range. The broker registers its port before it binds, and an outgoing
+ * connection could take an ephemeral port in between.
  */
 final class FreePort {
 
     private static final int FIRST = 10_000;
-    /** Where Linux begins to take ports for outgoing connections, with some distance. */
+    /** Safely below the start of Linux's ephemeral port range. */
     private static final int BEYOND = 32_000;
 
     private static final int TRIES = 1_000;
@@ -26,7 +26,7 @@ final class FreePort {
             try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getByName(host))) {
                 return free.getLocalPort();
             } catch (BindException taken) {
-                // Another one then.
+                // Try another port.
             }
         }
         throw new IOException("no free port between " + FIRST + " and " + BEYOND);

@@ -3,7 +3,7 @@ package io.rowlock.embedded;
 import io.rowlock.broker.api.configs.LogLevels;
 import java.util.Map;
 
-/** The loggers belong to the process around the broker: clients neither see nor change them. */
+/** Exposes no loggers to clients, because the loggers belong to the host application. */
 final class NoLogLevels implements LogLevels {
 
     @Override
@@ -21,7 +21,7 @@ final class NoLogLevels implements LogLevels {
         throw unsupported(logger);
     }
 
-    /** Never met: only loggers that are shown can be changed. */
+    /** Unreachable: clients can change only the loggers that are listed. */
     private static IllegalStateException unsupported(String logger) {
         return new IllegalStateException("logger " + logger + " belongs to the process around the broker");
     }

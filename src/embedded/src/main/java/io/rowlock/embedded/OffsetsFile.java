@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The committed offsets of all groups, in a file of the data directory. */
+/** Stores the committed offsets of all groups in a file in the data directory. */
 final class OffsetsFile {
 
     private static final String NAME = "embedded-offsets";
 
     private final SnapshotFile file;
 
-    /** @param disk may leave syncing out: then the file survives the process, and not the machine */
+    /** @param disk may skip fsync; the file then survives a process crash, but not a power loss */
     OffsetsFile(Disk disk, Path root) {
         this.file = new SnapshotFile(disk, root.resolve(NAME));
     }

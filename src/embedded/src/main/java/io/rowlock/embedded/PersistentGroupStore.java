@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Groups in memory whose committed offsets are in a file as well before anybody hears that they were committed. Their members
- * are not: after a restart they join again.
+ * An in-memory group store that writes committed offsets to a file before it acknowledges them. Members are not
+ * persisted, and rejoin after a restart.
  */
 final class PersistentGroupStore implements GroupStore {
 
@@ -40,7 +40,7 @@ final class PersistentGroupStore implements GroupStore {
         this.file = file;
     }
 
-    /** Takes in what was committed before. To be called by a registered node, before it coordinates groups. */
+    /** Loads the persisted offsets. Call it after the node has registered, and before it coordinates groups. */
     void restore(int nodeId, long brokerEpoch) throws IOException {
         Map<Integer, Long> free = new HashMap<>();
         List<SlotHolder> holders = join(memory.slotHolders());
@@ -50,7 +50,7 @@ final class PersistentGroupStore implements GroupStore {
         join(memory.releaseSlots(held));
     }
 
-    /** What is in memory is there at once. */
+    /** The in-memory store completes synchronously. */
     private static <T> T join(CompletionStage<T> answer) {
         return answer.toCompletableFuture().join();
     }

@@ -21,8 +21,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * Data that the next broker at the same directory goes on with. What a node has in PostgreSQL is in two small files, each written
- * before anybody hears of the change. They are not synced, like records: event loops write them.
+ * Storage that survives a restart. Two small files hold what a node stores in PostgreSQL, and each is written before
+ * the change is visible. Like records, they are not synced, because event loops write them.
  */
 final class PersistentStorage implements Storage {
 

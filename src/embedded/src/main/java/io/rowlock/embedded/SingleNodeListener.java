@@ -5,7 +5,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Hears what becomes of the membership in a cluster of one, where nobody is there to depose or replace it. */
+/** The membership listener of a single-node cluster, where no other node can fence or replace the broker. */
 final class SingleNodeListener implements Membership.Listener {
 
     private static final System.Logger LOG = System.getLogger(SingleNodeListener.class.getName());

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** A file that is written anew as a whole with each change, in one step. */
+/** A small file that is replaced atomically on every change. */
 final class SnapshotFile {
 
     private static final int FORMAT = 1;
@@ -44,7 +44,7 @@ final class SnapshotFile {
         disk.replace(path, bytes.toByteArray());
     }
 
-    /** @param nothing where there is no such file, or an empty one */
+    /** @param nothing the result if the file is missing or empty */
     <T> T read(T nothing, Reader<T> content) throws IOException {
         byte[] bytes = disk.exists(path) ? disk.readAll(path) : new byte[0];
         if (bytes.length == 0) {

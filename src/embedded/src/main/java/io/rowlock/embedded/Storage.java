@@ -7,17 +7,17 @@ import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.log.directory.LogDirectory;
 import java.io.IOException;
 
-/** Where a broker's data is, with what the cluster knew of it before. The methods are called once, in this order. */
+/** The data directory and the stores of an embedded broker. Each method is called once, in the order of declaration. */
 interface Storage {
 
-    /** Opens the directory for this process; its closing is added to {@code parts}. */
+    /** Opens and locks the directory, and adds it to {@code parts} for closing. */
     LogDirectory open(CloseableStack parts) throws IOException;
 
     InMemoryMetadataStore cluster() throws IOException;
 
-    /** Hears of every change before the broker acts upon it. */
+    /** Subscribes to metadata changes, ahead of the broker's own listeners. */
     void persistChangesOf(MetadataCache metadata);
 
-    /** @param membership joined */
+    /** @param membership must have joined */
     GroupStore groups(InMemoryMetadataStore cluster, Membership membership) throws IOException;
 }

@@ -6,13 +6,13 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** A directory below the JVM's own for temporary files, which goes with all that is in it. */
+/** A directory under {@code java.io.tmpdir} that is deleted with its contents on close. */
 final class TemporaryDirectory implements AutoCloseable {
 
     private final Disk disk;
     private final Path path;
 
-    /** Nothing is created yet. */
+    /** Does not create the directory. */
     TemporaryDirectory(Disk disk, UUID name) {
         this.disk = disk;
         this.path = Path.of(System.getProperty("java.io.tmpdir"), "rowlock-" + name);
@@ -35,7 +35,7 @@ final class TemporaryDirectory implements AutoCloseable {
                 delete(entry.resolve(name));
             }
         } catch (NotDirectoryException file) {
-            // Nothing is in it.
+            // A regular file has no children.
         }
         disk.deleteIfExists(entry);
     }

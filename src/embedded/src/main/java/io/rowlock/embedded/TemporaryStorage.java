@@ -12,7 +12,7 @@ import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.RealDisk;
 import java.io.IOException;
 
-/** Data that goes with the broker: nothing of it is synced. */
+/** Storage that is deleted when the broker closes, and is never synced. */
 final class TemporaryStorage implements Storage {
 
     private final Clock clock;

@@ -3,9 +3,9 @@ package io.rowlock.embedded;
 import java.util.Map;
 
 /**
- * A topic that does not exist yet.
+ * The name and settings of a topic to create.
  *
- * @param partitions 1 or more
+ * @param partitions at least 1
  * @param configs settings under Kafka's names
  */
 record TopicToCreate(String name, int partitions, Map<String, String> configs) {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that syncs nothing: what is written survives the end of the process, however it ends, but not that of the machine.
- * Busy disks take many milliseconds for each sync, and nobody wants the data of a test back after a power failure.
+ * A disk that skips fsync. Its data survives a process crash, but not a power loss. A sync takes many milliseconds on a
+ * busy disk, and test data does not need it.
  */
 final class UnsyncedDisk implements Disk {
 

@@ -1,6 +1,9 @@
 /**
- * A whole broker inside another JVM, for tests and for development: {@link io.rowlock.embedded.EmbeddedBroker}. It keeps
- * records on disk as a node does, and metadata, groups and committed offsets in memory, so that it needs no PostgreSQL.
+ * A broker that runs inside the application's JVM, for tests and development. See
+ * {@link io.rowlock.embedded.EmbeddedBroker}.
+ *
+ * <p>It stores records on disk like a node. Metadata, groups and committed offsets are in memory, so it needs no
+ * PostgreSQL.
  */
 @NullMarked
 package io.rowlock.embedded;

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs what strangers can provoke: so many lines per span of time, and with the first line of the next span how many
- * were left out. Thread-safe.
+ * A rate-limited logger for messages that remote clients can trigger. The first line of each period reports how many
+ * lines were suppressed. Thread-safe.
  */
 public final class BoundedLog {
     private final System.Logger logger;
@@ -18,7 +18,7 @@ public final class BoundedLog {
     private int lines;
     private long suppressed;
 
-    /** At most {@code linesMax} lines in each {@code span}. */
+    /** Logs at most {@code linesMax} lines in each {@code span}. */
     public BoundedLog(System.Logger logger, Clock clock, int linesMax, Duration span) {
         this.logger = logger;
         this.clock = clock;
@@ -47,7 +47,7 @@ public final class BoundedLog {
         }
     }
 
-    /** How many lines were left out until now, or -1 if this one is to be left out too. */
+    /** Returns the number of lines suppressed so far, or -1 if this line is suppressed too. */
     private synchronized long enter() {
         long now = clock.monotonicNanos();
         if (now - spanStart >= spanNanos) {

@@ -8,15 +8,15 @@ import io.vertx.core.impl.VertxInternal;
 import java.time.Duration;
 
 /**
- * Timers for a moment's wait: those that an event loop asks for are its own, so that no other thread is woken to count the time
- * and another to hear that it is over. For whoever asks from elsewhere another scheduler counts. Tasks run on event loops.
+ * A scheduler for short delays. A timer set from an event loop stays on that loop, which avoids waking 2 other threads.
+ * Timers set from other threads use a fallback scheduler. Tasks always run on an event loop.
  */
 public final class CallerLoopScheduler implements Scheduler {
 
     private final EventExecutorGroup loops;
     private final Scheduler fallback;
 
-    /** @param others counts for whoever asks from elsewhere than an event loop of {@code vertx} */
+    /** @param others schedules the timers of callers that are not on an event loop of {@code vertx} */
     public CallerLoopScheduler(Vertx vertx, Scheduler others) {
         this.loops = ((VertxInternal) vertx).getEventLoopGroup();
         this.fallback = others;

@@ -3,20 +3,17 @@ package io.rowlock.net;
 import java.time.Duration;
 
 /**
- * The bounds of one connection.
+ * The limits of one connection.
  *
- * @param frameBytesMax the longest frame that is accepted, without its length field: Kafka's {@code
- *     socket.request.max.bytes}
- * @param receiveBytes how large a buffer is that the socket is read into, where a connection brings as much; a frame that fits
- *     is not copied
- * @param inFlightRequestsMax requests handed over and not yet answered; at this many, reading pauses
- * @param inFlightBytesMax bytes of receive buffers that unanswered requests hold besides the one being filled; from this
- *     many on, reading pauses
- * @param pendingWriteBytesMax bytes of answers (regions of files included) that the client has not taken yet; above this
- *     many, reading pauses
- * @param idleMax a connection without requests that neither receives nor sends for so long is closed: Kafka's {@code
- *     connections.max.idle.ms}; zero for never
- * @param overdraftTimeout how long a frame may take that is received although the node's budget is spent
+ * @param frameBytesMax the largest accepted frame, without its length field: Kafka's {@code socket.request.max.bytes}
+ * @param receiveBytes the largest regular receive buffer; a frame that fits into it is not copied
+ * @param inFlightRequestsMax reading pauses at this many requests without a response
+ * @param inFlightBytesMax reading pauses when requests in flight hold this many bytes of receive buffers, besides the
+ *     current one
+ * @param pendingWriteBytesMax reading pauses above this many unsent response bytes, including file regions
+ * @param idleMax closes a connection without requests or traffic after this time: Kafka's
+ *     {@code connections.max.idle.ms}; zero disables it
+ * @param overdraftTimeout how long a frame may take to arrive while it overdraws the {@link MemoryBudget}
  */
 public record ConnectionLimits(
         int frameBytesMax,
@@ -27,7 +24,7 @@ public record ConnectionLimits(
         Duration idleMax,
         Duration overdraftTimeout) {
 
-    /** The largest frame that fits into one buffer together with its length field and room to round up. */
+    /** The largest frame that fits into one buffer, with its length field and room for rounding up. */
     public static final int FRAME_BYTES_LIMIT = Integer.MAX_VALUE - 1024;
 
     public ConnectionLimits {
@@ -41,7 +38,7 @@ public record ConnectionLimits(
         }
     }
 
-    /** Kafka's defaults where Kafka has them. */
+    /** Returns the defaults, which are Kafka's where Kafka has the setting. */
     public static ConnectionLimits defaults() {
         return new ConnectionLimits(
                 100 * 1024 * 1024,

@@ -4,18 +4,18 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What the connections of a node share.
+ * The resources that a node's connections share.
  *
- * @param limits the bounds of each of them
- * @param budget what their receive buffers may take together
- * @param allocator where the buffers come from
- * @param log for what clients do wrong
- * @param open how many there are, whichever address they came to
+ * @param limits the limits of each connection
+ * @param budget the memory for all receive buffers together
+ * @param allocator allocates the buffers
+ * @param log logs client errors
+ * @param open counts the open connections of all listeners
  */
 public record ConnectionResources(
         ConnectionLimits limits, MemoryBudget budget, ByteBufAllocator allocator, BoundedLog log, AtomicInteger open) {
 
-    /** With no connection yet. */
+    /** Starts with no open connections. */
     public ConnectionResources(
             ConnectionLimits limits, MemoryBudget budget, ByteBufAllocator allocator, BoundedLog log) {
         this(limits, budget, allocator, log, new AtomicInteger());

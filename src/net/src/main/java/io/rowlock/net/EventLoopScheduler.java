@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Timers of an event loop; tasks run on it. */
+/** A scheduler that runs its timers and tasks on one event loop. */
 public final class EventLoopScheduler implements Scheduler {
     private final EventExecutor loop;
 

@@ -1,6 +1,6 @@
 package io.rowlock.net;
 
-/** A length field that no frame can have here. The connection it came from cannot be understood any further. */
+/** A frame's length field is negative or above the limit. The rest of the connection's data cannot be parsed. */
 public final class FrameException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -5,16 +5,18 @@ import io.netty.buffer.ByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts what a connection receives into frames. The socket is read into a buffer of the reader's own ({@link
- * #bufferToReadInto()}), which is filled further as long as there is room, so frames are slices of it and a frame that
- * arrives in pieces is copied only where the buffer ends; buffers that others filled are taken too. A buffer for a long
- * frame grows with what has arrived, never by what the length field claims. Confined to the connection's event loop.
+ * Splits a connection's bytes into frames.
+ *
+ * <p>The socket is read into the reader's own buffer ({@link #bufferToReadInto()}) as long as it has room. Frames are
+ * slices of that buffer, and are copied only when they cross its end. Buffers filled by others are accepted too. The
+ * buffer for a large frame grows with the bytes received, and never trusts the length field. Confined to the
+ * connection's event loop.
  */
 public final class FrameReader {
     static final int LENGTH_BYTES = 4;
-    /** What is read without asking the budget, so that small requests pass when it is spent. */
+    /** The size that is read regardless of the budget, so that small requests pass when it is exhausted. */
     static final int SMALL_BYTES = 512;
-    /** A long frame's buffer grows to at most so many times what has arrived. */
+    /** A large frame's buffer grows to at most this multiple of the bytes received. */
     private static final int GROWTH = 4;
 
     private final ByteBufAllocator allocator;
@@ -33,22 +35,22 @@ public final class FrameReader {
         this.size = new ReceiveBufferSizer(receiveBytes);
     }
 
-    /** Bytes of buffers that frames in somebody's hands keep alive, besides the one that is being filled. */
+    /** Returns the size of the buffers that lent frames keep alive, besides the current buffer. */
     public long heldBytes() {
         return heldBytes;
     }
 
-    /** The buffer that the next frame, or the frame just returned, lies in. */
+    /** Returns the buffer that holds the next frame, or the frame just returned. */
     public @Nullable ReceiveBuffer current() {
         return current;
     }
 
-    /** Whether the frame that is arriving is the node's one that the budget has no room for. */
+    /** Returns whether the arriving frame holds the budget's single overdraft. */
     boolean overdrawing() {
         return current != null && current.overdrawn && !current.delivered;
     }
 
-    /** A buffer with room, of which the caller gets a reference of its own; what it reads goes to {@link #received}. */
+    /** Returns a retained buffer with free space. The caller fills it and passes it to {@link #received}. */
     ByteBuf bufferToReadInto() {
         ReceiveBuffer c = current;
         if (c != null && c.unread() > 0) {
@@ -84,7 +86,7 @@ public final class FrameReader {
         return allocator.directBuffer(SMALL_BYTES, SMALL_BYTES);
     }
 
-    /** Takes over a reference of {@code chunk}, whose readable bytes follow those received before. */
+    /** Appends the readable bytes of {@code chunk}, and takes over one reference to it. */
     @SuppressWarnings("ReferenceEquality")
     public // the very buffer, not one of equal content
     void received(ByteBuf chunk) {
@@ -120,8 +122,8 @@ public final class FrameReader {
     }
 
     /**
-     * The next whole frame without its length field, as a slice that holds a reference, lent out of {@link #current()}
-     * until {@link #reclaim}; null if none has arrived.
+     * Returns the next complete frame without its length field, or null if there is none. The frame is a retained
+     * slice, lent from {@link #current()} until {@link #reclaim}.
      *
      * @throws FrameException if the length field is negative or above the limit
      */
@@ -147,7 +149,7 @@ public final class FrameReader {
         return frame;
     }
 
-    /** A frame that was lent out of {@code buffer} is no longer referred to. */
+    /** Called when a frame that was lent from {@code buffer} is no longer referenced. */
     public void reclaim(ReceiveBuffer buffer) {
         buffer.lent--;
         if (buffer.lent == 0 && buffer != current) {
@@ -156,7 +158,10 @@ public final class FrameReader {
         }
     }
 
-    /** Makes room for the rest of a frame that has begun. Returns false if the budget has none: then claim it. */
+    /**
+     * Makes room for the rest of a partial frame. Returns false if the budget is exhausted; the caller must then wait
+     * for memory.
+     */
     boolean makeRoom() {
         ReceiveBuffer c = current;
         if (c == null || c.unread() == 0) {
@@ -171,7 +176,7 @@ public final class FrameReader {
         if (overdrawing()) {
             budget.force(capacity);
         } else if (c.overdrawn) {
-            // What follows the frame must not keep others from the overdraft: it moves out, as little as it is.
+            // The bytes after the frame must not hold on to the overdraft, so they move to a small buffer.
             capacity = c.unread() + SMALL_BYTES;
             budget.force(capacity);
         } else if (!budget.tryReserve(capacity)) {
@@ -194,13 +199,13 @@ public final class FrameReader {
         return false;
     }
 
-    /** What to ask of the budget after {@link #makeRoom()} failed. */
+    /** Returns the size to claim from the budget after {@link #makeRoom()} failed. */
     int claimBytes() {
         ReceiveBuffer c = current;
         return c == null ? SMALL_BYTES : nextCapacity(c, true);
     }
 
-    /** Goes on with {@code bytes} that the budget has granted. */
+    /** Continues with memory that the budget has granted. */
     void granted(int bytes, boolean overdrawn) {
         ReceiveBuffer c = current;
         if (c == null || c.unread() == 0 || c.unread() >= bytes) {
@@ -219,7 +224,7 @@ public final class FrameReader {
         moveTo(larger).overdrawn = overdrawn;
     }
 
-    /** Returns a grant that is not needed. */
+    /** Returns unneeded memory to the budget. */
     void returnGrant(int bytes, boolean overdrawn) {
         budget.release(bytes);
         if (overdrawn) {
@@ -227,7 +232,7 @@ public final class FrameReader {
         }
     }
 
-    /** Lets go of memory that a connection at rest does not need; to be called when nothing more is there to read. */
+    /** Releases memory that an idle connection does not need. Call it when the socket has nothing more to read. */
     public void trim() {
         ReceiveBuffer c = current;
         if (c == null) {
@@ -248,12 +253,15 @@ public final class FrameReader {
         }
     }
 
-    /** Forgets what was received; frames that were lent stay valid and must still be taken back. */
+    /** Discards the unread bytes. Lent frames stay valid, and must still be reclaimed. */
     void close() {
         dropCurrent();
     }
 
-    /** Length field and frame, or as much of that as is known. */
+    /**
+     * Returns the frame's size including its length field, or only the field's size while the length is unknown or
+     * invalid.
+     */
     private int frameBytes(ReceiveBuffer c) {
         if (c.unread() < LENGTH_BYTES) {
             return LENGTH_BYTES;
@@ -270,7 +278,7 @@ public final class FrameReader {
         return (int) Math.min(frame, Math.max(receiveBytes, (long) GROWTH * c.unread()));
     }
 
-    /** So many bytes, which were taken from the budget; where there is no such memory, the budget has them back. */
+    /** Allocates memory that is already reserved. Returns the reservation to the budget if the allocation fails. */
     private ReceiveBuffer allocate(int reserved) {
         try {
             return new ReceiveBuffer(allocator.directBuffer(reserved, reserved), reserved, true);
@@ -280,7 +288,7 @@ public final class FrameReader {
         }
     }
 
-    /** Makes {@code next} the current buffer, with the unread bytes and the overdraft of the one before. */
+    /** Makes {@code next} the current buffer, and moves the unread bytes and the overdraft to it. */
     private ReceiveBuffer moveTo(ReceiveBuffer next) {
         ReceiveBuffer c = current;
         if (c != null) {

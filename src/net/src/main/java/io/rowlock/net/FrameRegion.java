@@ -12,12 +12,14 @@ import java.nio.channels.WritableByteChannel;
 import java.util.List;
 
 /**
- * A frame with records that lie in files. Long records go from there to the socket by the kernel alone; short ones leave in one write
- * with what stands around them, since a packet costs both ends more than a copy does. They are read when the socket has room, so that
- * an answer which nobody takes holds no memory for them. Confined to the connection's event loop.
+ * An outgoing frame whose records are in files.
+ *
+ * <p>Large record sets go to the socket by zero-copy transfer. Small ones are copied into one write with the bytes
+ * around them, because an extra packet costs more than the copy. They are read only when the socket has room, so a
+ * stalled response holds no memory for them. Confined to the connection's event loop.
  */
 final class FrameRegion extends AbstractReferenceCounted implements FileRegion {
-    /** Records up to so many bytes are copied. */
+    /** Record sets up to this size are copied. */
     static final int COPIED_BYTES_MAX = 64 * 1024;
 
     private static final int WRITE_BYTES_MAX = 2 * COPIED_BYTES_MAX;
@@ -28,12 +30,15 @@ final class FrameRegion extends AbstractReferenceCounted implements FileRegion {
     private final long count;
     private long transferred;
 
-    /** The first piece that has not left wholly. */
+    /** The index of the first piece that is not completely sent. */
     private int next;
 
     private int sentOfNext;
 
-    /** @param pieces none is empty; takes over a reference of those in memory, and none of those in files */
+    /**
+     * @param pieces must not contain an empty piece. Takes over one reference to each piece in memory, and none to
+     *     those in files
+     */
     FrameRegion(List<Records> pieces) {
         this.pieces = pieces;
         long bytes = 0;
@@ -64,7 +69,7 @@ final class FrameRegion extends AbstractReferenceCounted implements FileRegion {
         return count;
     }
 
-    /** One write, which goes on where the last one ended. */
+    /** Makes one write, which continues where the last one ended. */
     @Override
     public long transferTo(WritableByteChannel target, long position) throws IOException {
         if (position != transferred) {
@@ -84,7 +89,7 @@ final class FrameRegion extends AbstractReferenceCounted implements FileRegion {
         return inFile.sizeInBytes() > COPIED_BYTES_MAX;
     }
 
-    /** What comes next, up to the first long records. */
+    /** Copies the next pieces into the scratch buffer, up to the first large record set. */
     private ByteBuffer gather() throws IOException {
         ByteBuffer scratch = SCRATCH.get().clear();
         int from = sentOfNext;

@@ -12,16 +12,17 @@ import io.rowlock.protocol.TransferableRecords;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends one encoded frame: stretches of its buffer and the records between them. */
+/** Encodes and writes one frame: the slices of its buffer, and the records between them. */
 @SuppressWarnings("FutureReturnValueIgnored")
 public // what fails closes the channel, which is heard of
 final class FrameWriter {
     private FrameWriter() {}
 
     /**
-     * Encodes and writes without flushing. Takes over {@code response}, also when it throws; nothing is written then.
+     * Encodes and writes a frame without flushing. Takes ownership of {@code response}, even if it throws; nothing is
+     * written then.
      *
-     * @throws IllegalArgumentException if it holds records that cannot be sent or is too long for a frame
+     * @throws IllegalArgumentException if the response has records that cannot be sent, or is too large for a frame
      */
     public static void write(ChannelHandlerContext ctx, Response response, ByteBufAllocator allocator) {
         MessageWriter frame = encode(response, allocator);
@@ -59,14 +60,14 @@ final class FrameWriter {
             ctx.write(new FrameRegion(pieces), sent);
             return;
         }
-        // Pieces leave or fail in order, so the last one stands for all.
+        // Writes complete in order, so the last promise covers all pieces.
         int last = pieces.size() - 1;
         for (int i = 0; i <= last; i++) {
             ctx.write(((BufferRecords) pieces.get(i)).buffer(), i == last ? sent : ctx.voidPromise());
         }
     }
 
-    /** All that is not empty, in order. Each piece in memory has a reference of its own, in place of that of {@code head}. */
+    /** Returns the non-empty pieces in order. Retains each piece in memory, and releases {@code head}. */
     private static List<Records> pieces(ByteBuf head, List<Insertion> insertions) {
         List<Records> pieces = new ArrayList<>(2 * insertions.size() + 1);
         for (Insertion insertion : insertions) {

@@ -5,9 +5,9 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 
-/** Has the channel read straight into the buffer that its {@link FrameReader} fills. */
+/** Makes the channel read directly into the buffer of its {@link FrameReader}. */
 final class InPlaceReceiveAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
-    /** Reads in a row before other connections of the event loop have their turn. */
+    /** The number of consecutive reads before the event loop serves other connections. */
     private static final int READS_IN_A_ROW = 4;
 
     private final FrameReader reader;

@@ -6,16 +6,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes that the receive buffers of all connections of a node may take together: what Kafka calls {@code
- * queued.max.request.bytes}. Thread-safe; takes a lock only when the budget is spent.
+ * Limits the total size of a node's receive buffers, like Kafka's {@code queued.max.request.bytes}. Thread-safe, and
+ * lock-free until the budget is exhausted.
  *
- * <p>Whoever finds it spent waits in line. When everything is spent on frames of which only a part has arrived, nothing
- * would ever be given back: so the first in line may overdraw, one at a time, until its memory is given back. That
- * bounds what is held beyond the limit to one frame, besides the few bytes per connection of {@link #force}.
+ * <p>Connections then wait in a queue. If partial frames held the whole budget, no memory would ever be released. So
+ * the first waiter may overdraw the budget, one at a time, until it releases that memory. Usage exceeds the limit by at
+ * most one frame, plus the few bytes per connection from {@link #force}.
  */
 public final class MemoryBudget {
 
-    /** A request for memory that waits in line; granted once, on any thread, under the budget's lock. */
+    /** A queued request for memory. It is granted once, on any thread, under the budget's lock. */
     abstract static class Claim {
         final int bytes;
 
@@ -23,7 +23,10 @@ public final class MemoryBudget {
             this.bytes = bytes;
         }
 
-        /** The bytes are reserved; if {@code overdrawn}, also {@link MemoryBudget#endOverdraft} must follow. */
+        /**
+         * Called when the bytes are reserved. If {@code overdrawn}, the owner must later call
+         * {@link MemoryBudget#endOverdraft}.
+         */
         abstract void granted(boolean overdrawn);
     }
 
@@ -34,7 +37,7 @@ public final class MemoryBudget {
     private boolean overdrawn;
     private volatile int waiting;
 
-    /** A budget of {@code limit} bytes. */
+    /** Creates a budget of {@code limit} bytes. */
     public MemoryBudget(long limit) {
         if (limit <= 0) {
             throw new IllegalArgumentException("a budget of " + limit + " bytes");
@@ -42,7 +45,7 @@ public final class MemoryBudget {
         this.limit = limit;
     }
 
-    /** Bytes in use now; above {@link #limit()} only by an overdraft. */
+    /** Returns the bytes in use, which exceed {@link #limit()} only by an overdraft. */
     public long used() {
         return used.get();
     }
@@ -51,17 +54,17 @@ public final class MemoryBudget {
         return limit;
     }
 
-    /** How many connections wait for memory. */
+    /** Returns the number of connections that wait for memory. */
     public int waiting() {
         return waiting;
     }
 
-    /** Reserves, unless that would exceed the limit or overtake those who wait. */
+    /** Reserves memory, unless that would exceed the limit or overtake a waiter. */
     boolean tryReserve(int bytes) {
         return waiting == 0 && take(bytes);
     }
 
-    /** Reserves whatever the limit says: for bytes that are in memory already. */
+    /** Reserves memory regardless of the limit, for bytes that are already in memory. */
     public void force(int bytes) {
         used.addAndGet(bytes);
     }
@@ -82,7 +85,10 @@ public final class MemoryBudget {
         }
     }
 
-    /** Has {@code watcher} called whenever somebody has to wait: on any thread and under this budget's lock, so it must be quick. */
+    /**
+     * Adds a watcher that runs whenever a claim has to wait. It runs on any thread under the budget's lock, so it must
+     * be quick.
+     */
     public void watch(Runnable watcher) {
         watchers.add(watcher);
     }
@@ -91,7 +97,10 @@ public final class MemoryBudget {
         watchers.remove(watcher);
     }
 
-    /** Leaves the line. Returns false if the claim was granted, or is about to hear that it was. */
+    /**
+     * Removes a claim from the queue. Returns false if it was already granted, even if its owner has not been notified
+     * yet.
+     */
     synchronized boolean cancel(Claim claim) {
         boolean found = waiters.remove(claim);
         waiting = waiters.size();

@@ -5,7 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A connection's place in the line for memory; confined to its event loop. */
+/** A connection's pending request for memory from the {@link MemoryBudget}. Confined to the connection's event loop. */
 final class MemoryClaim {
     private final MemoryBudget budget;
     private final FrameReader reader;
@@ -13,7 +13,7 @@ final class MemoryClaim {
     private final Consumer<Boolean> resumed;
     private MemoryBudget.@Nullable Claim pending;
 
-    /** {@code resumed} hears that the reader has its memory, and whether that is an overdraft. */
+    /** @param resumed runs when the reader has its memory, and receives whether that is an overdraft */
     MemoryClaim(MemoryBudget budget, FrameReader reader, Channel channel, Consumer<Boolean> resumed) {
         this.budget = budget;
         this.reader = reader;
@@ -25,7 +25,7 @@ final class MemoryClaim {
         return pending != null;
     }
 
-    /** Waits for what the reader needs. */
+    /** Queues a claim for the memory that the reader needs. */
     void await() {
         MemoryBudget.Claim claim = new MemoryBudget.Claim(reader.claimBytes()) {
             @Override
@@ -51,12 +51,12 @@ final class MemoryClaim {
             reader.granted(claim.bytes, overdrawn);
             resumed.accept(overdrawn);
         } catch (RuntimeException | Error e) {
-            // No read can fail any more, which would end the connection: without this it would stand still for ever.
+            // Reading is paused, so no failed read would close the connection. It would stall forever.
             channel.pipeline().fireExceptionCaught(e);
         }
     }
 
-    /** Leaves the line; what was granted meanwhile is given back. */
+    /** Cancels the claim. Memory that was granted in the meantime is returned. */
     void cancel() {
         MemoryBudget.Claim claim = pending;
         pending = null;

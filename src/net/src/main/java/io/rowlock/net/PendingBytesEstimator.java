@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.FileRegion;
 import io.netty.channel.MessageSizeEstimator;
 
-/** Counts regions of files towards what is still to be written, which Netty by itself does not. */
+/** Counts file regions as pending write bytes, which Netty's default estimator does not. */
 final class PendingBytesEstimator implements MessageSizeEstimator, MessageSizeEstimator.Handle {
     static final PendingBytesEstimator INSTANCE = new PendingBytesEstimator();
 

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** Knows the first bytes of what is sent to a Kafka port by mistake, read as the length that stands before a request. */
+/** Recognizes TLS and HTTP traffic on a Kafka port by its first 4 bytes, which are read as a frame length. */
 final class ProtocolHint {
     private static final int TLS_HANDSHAKE_3 = 0x1603;
     private static final Set<String> HTTP =
@@ -12,7 +12,9 @@ final class ProtocolHint {
 
     private ProtocolHint() {}
 
-    /** What a frame of that length probably is, to be added to a line of the log; empty if it says nothing. */
+    /**
+     * Returns a suffix for the log line about an invalid length, or an empty string if the protocol is not recognized.
+     */
     static String hint(int length) {
         if (length >>> Short.SIZE == TLS_HANDSHAKE_3) {
             return "; it looks like TLS, and this listener is plaintext";

@@ -2,17 +2,17 @@ package io.rowlock.net;
 
 import io.netty.buffer.ByteBuf;
 
-/** Memory that a socket was read into, and how many frames within it are still in somebody's hands. */
+/** A buffer that a socket was read into, with the count of its frames that are still in use. */
 public final class ReceiveBuffer {
     final ByteBuf bytes;
-    /** What of the budget this takes. */
+    /** The bytes charged to the memory budget. */
     final int charged;
-    /** Whether the reader allocated it, and so may fill it further. */
+    /** Whether the reader allocated the buffer, and may therefore append to it. */
     final boolean own;
 
-    /** Whether this is the memory that the budget had no room for. */
+    /** Whether this buffer holds the budget's overdraft. */
     boolean overdrawn;
-    /** Whether a frame was taken out of it: an overdraft is for one frame and not for what follows. */
+    /** Whether a frame was taken from this buffer. An overdraft covers only one frame. */
     boolean delivered;
 
     int lent;
@@ -27,7 +27,7 @@ public final class ReceiveBuffer {
         return bytes.readableBytes();
     }
 
-    /** True if nobody else refers to these bytes, so that they may be moved or written over. */
+    /** Returns whether there is no other reference to the bytes, so that they may be moved or overwritten. */
     boolean exclusive() {
         return bytes.refCnt() == 1;
     }

@@ -1,11 +1,12 @@
 package io.rowlock.net;
 
 /**
- * How large a connection's next buffer is: a little more than it filled lately. A request keeps its whole buffer until it is answered,
- * so that with the largest one for everybody a thousand producers would hold eight times what they sent. Confined to the event loop.
+ * Sizes a connection's next receive buffer a little above its recent usage. A request holds its whole buffer until its
+ * response. With maximum-size buffers, 1,000 producers would hold 8 times the bytes that they sent. Confined to the
+ * connection's event loop.
  */
 final class ReceiveBufferSizer {
-    /** Room for a request with one full batch of a stock producer. */
+    /** Fits a request with one full batch from a Kafka producer with default settings. */
     static final int MIN_BYTES = 20 * 1024;
 
     private final int maxBytes;
@@ -15,12 +16,12 @@ final class ReceiveBufferSizer {
         this.maxBytes = mostBytes;
     }
 
-    /** So many bytes of a buffer are in use after a read. More than before counts at once, less by and by. */
+    /** Records a buffer's usage after a read. An increase counts at once, and a decrease gradually. */
     void filled(int bytes) {
         recentFill = Math.max(Math.min(bytes, maxBytes), recentFill - recentFill / 16);
     }
 
-    /** Between {@link #min()} and the most that was given. */
+    /** Returns a size between {@link #min()} and the configured maximum. */
     int next() {
         return (int) Math.min(maxBytes, Math.max(MIN_BYTES, recentFill * 5L / 4));
     }

@@ -3,18 +3,18 @@ package io.rowlock.net;
 import io.netty.buffer.ByteBufAllocator;
 import io.rowlock.protocol.MessageWriter;
 
-/** A frame to be sent, encoded when it is its turn. */
+/** An outgoing frame, which is encoded when it is next to be written. */
 public interface Response {
 
     /**
-     * Encodes the frame, with four bytes left free at the front for its length. Called at most once, on the connection's
+     * Encodes the frame, with 4 bytes reserved at the front for its length. Called at most once, on the connection's
      * event loop. An exception closes the connection.
      */
     MessageWriter encode(ByteBufAllocator allocator);
 
     /**
-     * Lets go of what the response holds, above all the records that the encoded frame refers to. Called exactly once:
-     * when the last byte has left, or when it is known that it never will. Any thread.
+     * Releases the response's resources, in particular the records that the frame references. Called exactly once, on
+     * any thread, after the last byte is sent or sending has failed.
      */
     void release();
 }

@@ -6,8 +6,8 @@ import io.rowlock.ports.Scheduler;
 import java.util.function.Consumer;
 
 /**
- * Into what memory a connection's socket is read, and whether it is read at all: not while the node's budget is spent.
- * Confined to the event loop.
+ * Controls the reading of a connection's socket: supplies its buffers, and pauses it while the memory budget is
+ * exhausted. Confined to the connection's event loop.
  */
 public final class SocketReceiver {
     private final Channel channel;
@@ -20,8 +20,8 @@ public final class SocketReceiver {
     private int overdrafts;
 
     /**
-     * @param resumed there is memory to go on with
-     * @param refuse hears why the connection has to end
+     * @param resumed runs when memory is granted
+     * @param refuse receives the reason why the connection must be closed
      */
     public SocketReceiver(
             Channel channel,
@@ -38,12 +38,11 @@ public final class SocketReceiver {
         this.reject = refuse;
     }
 
-    /** What was read, cut into frames. */
     public FrameReader reader() {
         return reader;
     }
 
-    /** Has the channel read into the reader's buffers, and count what it has not sent yet. */
+    /** Makes the channel read into the reader's buffers, and count its unsent bytes. */
     public void attach() {
         channel.config()
                 .setRecvByteBufAllocator(new InPlaceReceiveAllocator(reader))
@@ -52,7 +51,7 @@ public final class SocketReceiver {
                         new WriteBufferWaterMark(limits.pendingWriteBytesMax() / 2, limits.pendingWriteBytesMax()));
     }
 
-    /** Reads on, if that is {@code wanted} and there is memory; otherwise reads nothing until asked again. */
+    /** Enables reading if it is {@code wanted} and memory is available. Otherwise pauses it until the next call. */
     public void setReading(boolean wanted) {
         boolean read = wanted && !claim.waiting();
         if (read && !reader.makeRoom()) {
@@ -64,7 +63,9 @@ public final class SocketReceiver {
         }
     }
 
-    /** The claim is fulfilled. If by overdraft, the frame must arrive soon: others wait for it. */
+    /**
+     * Resumes after a grant. A frame that overdraws the budget gets a deadline, because other connections wait for it.
+     */
     private void granted(boolean overdrawn) {
         if (overdrawn) {
             int overdraft = ++overdrafts;
@@ -77,7 +78,7 @@ public final class SocketReceiver {
         resumed.run();
     }
 
-    /** The connection is gone. */
+    /** Releases the memory after a disconnect. */
     public void close() {
         claim.cancel();
         reader.close();

@@ -1,6 +1,6 @@
 /**
- * One Kafka connection over Vert.x: frames in, frames out, order, and the bounds on what a connection and a node may
- * hold. Knows nothing of what the frames mean.
+ * Kafka's framing on Netty channels, and the memory limits of connections. The server and peer packages build on it.
+ * This module does not interpret the frames.
  */
 @NullMarked
 package io.rowlock.net;

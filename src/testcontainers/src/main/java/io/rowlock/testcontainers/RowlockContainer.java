@@ -14,20 +14,23 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * One node in a container, with a PostgreSQL of its own inside. The test and whatever else runs on the machine reach it at {@link
- * #getBootstrapServers()}, containers of the same network at {@code alias:9092}, with the last alias that {@link #withNetworkAliases} gave it.
- * Settings go into {@link #withEnv}, as {@code docs/reference/configuration.md} has them, or behind the command, as {@code
- * withCommand("--rowlock.broker.num.partitions=3")}. Used by one thread, as every container.
+ * A Testcontainers container with one Rowlock node and its embedded PostgreSQL.
+ *
+ * <p>Clients on the host connect to {@link #getBootstrapServers()}. Containers on the same network connect to
+ * {@code alias:9092}, where {@code alias} is the last one passed to {@link #withNetworkAliases}.
+ *
+ * <p>Pass the settings from {@code docs/reference/configuration.md} with {@link #withEnv}, or as arguments:
+ * {@code withCommand("--rowlock.broker.num.partitions=3")}. Not thread-safe.
  */
 public final class RowlockContainer extends GenericContainer<RowlockContainer> {
 
     private static final int EXTERNAL = 9094;
     private static final int HTTP = 8080;
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
-    /** The node may take five seconds to say whether it is ready. */
+    /** The node's readiness check can take 5 seconds. */
     private static final Duration CHECK_LIMIT = Duration.ofSeconds(10);
 
-    /** Clients have to be told a port that exists only once the container runs: so the node in it waits for this file. */
+    /** The advertised port is known only after the container starts, so the node waits for this file. */
     private static final String PORT_FILE = "/tmp/advertised-port";
 
     private static final String START_WITH_PORT = """
@@ -36,12 +39,20 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
             exec "$@"
             """.formatted(PORT_FILE);
 
-    /** @param image the project's image, made by {@code docker build -t rowlock -f docker/Dockerfile .} */
+    /**
+     * Creates a container.
+     *
+     * @param image the name of a Rowlock image, built with {@code docker build -t rowlock -f docker/Dockerfile .}
+     */
     public RowlockContainer(String image) {
         this(DockerImageName.parse(image));
     }
 
-    /** @param image the project's image, by whatever name */
+    /**
+     * Creates a container.
+     *
+     * @param image a Rowlock image with any name
+     */
     public RowlockContainer(DockerImageName image) {
         super(image);
         withExposedPorts(EXTERNAL, HTTP);
@@ -52,7 +63,10 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
                 .withStartupTimeout(START_LIMIT));
     }
 
-    /** Where clients outside Docker begin, as {@code host:port}; the container has to run. */
+    /**
+     * Returns {@code bootstrap.servers} for clients outside Docker, as {@code host:port}. The container must be
+     * running.
+     */
     public String getBootstrapServers() {
         return getHost() + ":" + getMappedPort(EXTERNAL);
     }
@@ -68,7 +82,7 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
         }
     }
 
-    /** Has a shell start what the image would, with what the test adds to its command. */
+    /** Wraps the image's entry point and the test's arguments in a shell that waits for the port file. */
     private void waitForPort(CreateContainerCmd command) {
         ContainerConfig image = Objects.requireNonNull(
                 getDockerClient().inspectImageCmd(getDockerImageName()).exec().getConfig());

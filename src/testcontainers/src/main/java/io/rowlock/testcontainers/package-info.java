@@ -1,4 +1,4 @@
-/** The project's image for tests with Testcontainers. */
+/** Testcontainers support for the Rowlock image. See {@link io.rowlock.testcontainers.RowlockContainer}. */
 @NullMarked
 package io.rowlock.testcontainers;
 

@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where all state of a client lives, with what it takes from the world.
+ * The event loop that owns all state of a client, together with its worker pool, timers, clock and random source.
  *
- * @param loop runs tasks one at a time, in the order in which they were handed over
- * @param workers for what takes a processor for long
+ * @param loop runs tasks one at a time, in submission order
+ * @param workers runs CPU-heavy tasks
  * @param scheduler runs its tasks on the loop
  */
 public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, Clock clock, RandomSource random) {
@@ -31,7 +31,7 @@ public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, C
         return scheduler.schedule(delay, task);
     }
 
-    /** The same outcome, which comes on the loop. */
+    /** Returns a stage with the same outcome that completes on the event loop. */
     public <T> CompletionStage<T> onLoop(CompletionStage<T> elsewhere) {
         CompletableFuture<T> here = new CompletableFuture<>();
         elsewhere.whenComplete((result, failure) -> loop.execute(() -> {
@@ -45,8 +45,8 @@ public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, C
     }
 
     /**
-     * Has {@code then} hear of an outcome as it was meant: the result, or the failure without what stages wrap it into. Nobody
-     * waits for {@code then}, so that a failure of its own is a defect, which is told in the log.
+     * Passes a stage's result, or its unwrapped failure, to {@code then}. An exception from {@code then} is a bug, and
+     * is logged.
      */
     public static <T> void whenDone(CompletionStage<T> stage, BiConsumer<? super T, @Nullable Throwable> then) {
         stage.whenComplete((result, failure) -> {
@@ -63,7 +63,7 @@ public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, C
         return failure instanceof CompletionException && cause != null ? unwrap(cause) : failure;
     }
 
-    /** What a worker makes of it; comes on the loop. */
+    /** Runs a task on a worker thread, and completes on the event loop. */
     public <T> CompletionStage<T> runOnWorker(Supplier<T> task) {
         return onLoop(CompletableFuture.supplyAsync(task, workers));
     }

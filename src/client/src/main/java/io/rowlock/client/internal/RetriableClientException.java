@@ -3,7 +3,10 @@ package io.rowlock.client.internal;
 import io.rowlock.client.ClientException;
 import org.jspecify.annotations.Nullable;
 
-/** It did not come about now, and may when it is tried again. */
+/**
+ * A broker's response or the cluster's state prevents an operation for now. Applications see it only as the cause of a
+ * timeout.
+ */
 public class RetriableClientException extends ClientException {
 
     private static final long serialVersionUID = 1L;
@@ -12,7 +15,9 @@ public class RetriableClientException extends ClientException {
         super(message, cause);
     }
 
-    /** Whether what failed may come right by itself: whatever goes wrong on the way does. */
+    /**
+     * Returns whether a retry may succeed. Network errors are retriable, and only a {@link ClientException} is final.
+     */
     public static boolean isRetriable(@Nullable Throwable failure) {
         return !(failure instanceof ClientException) || failure instanceof RetriableClientException;
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Repeats what may come right by itself, with growing pauses. Confined. */
+/** Retries an operation after retriable failures, with exponential backoff. Confined to the client's event loop. */
 public final class RetryPolicy {
 
     private final ClientLoop loop;
@@ -20,10 +20,11 @@ public final class RetryPolicy {
     }
 
     /**
-     * Completes as the first attempt that succeeds, or that fails for good ({@link RetriableClientException#isRetriable}). Fails with a {@link
-     * TimedOutException} after {@code limit}.
+     * Completes with the first success, or with the first failure that is not
+     * {@linkplain RetriableClientException#isRetriable retriable}. Fails with a {@link TimedOutException} after
+     * {@code limit}.
      *
-     * @param what it is, to begin a sentence with
+     * @param what names the operation at the start of the timeout's message
      */
     public <T> CompletionStage<T> retryWithin(Duration limit, String what, Supplier<CompletionStage<T>> attempt) {
         CompletableFuture<T> outcome = new CompletableFuture<>();

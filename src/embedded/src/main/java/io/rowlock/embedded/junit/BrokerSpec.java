@@ -5,7 +5,7 @@ import io.rowlock.embedded.EmbeddedBrokerBuilder;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
-/** What {@link WithRowlock} asks for. */
+/** The topics and settings that a {@link WithRowlock} annotation declares. */
 record BrokerSpec(List<String> topics, List<String> settings) {
 
     static BrokerSpec of(WithRowlock annotation) {

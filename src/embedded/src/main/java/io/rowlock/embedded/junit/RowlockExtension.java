@@ -16,13 +16,13 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Starts, resets, hands out and closes the broker that {@link WithRowlock} asks for. */
+/** The JUnit extension behind {@link WithRowlock}. It starts, resets, injects and closes the broker. */
 public final class RowlockExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
 
     private static final Namespace NAMESPACE = Namespace.create(RowlockExtension.class);
 
-    /** They end with the JVM. */
+    /** The brokers with suite scope. They stop when the JVM exits. */
     private static final Map<BrokerSpec, TrackedBroker> OF_SUITE = new ConcurrentHashMap<>();
 
     @Override
@@ -56,7 +56,7 @@ public final class RowlockExtension
 
     @Override
     public void afterAll(ExtensionContext context) {
-        // Null for a nested class, which has it from the one around it.
+        // Null for a nested class, which uses the broker of its enclosing class.
         TrackedBroker own = store(context).remove(TrackedBroker.class, TrackedBroker.class);
         if (own != null && !OF_SUITE.containsValue(own)) {
             own.broker().close();

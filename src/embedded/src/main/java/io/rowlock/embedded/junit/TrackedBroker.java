@@ -4,11 +4,11 @@ import io.rowlock.embedded.EmbeddedBroker;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
-/** A broker, and whether anybody has used it since it was last as at its start. Thread-safe. */
+/** Tracks whether a broker was used since its last reset, and resets it when needed. Thread-safe. */
 final class TrackedBroker {
 
     private final EmbeddedBroker broker;
-    /** These are guarded by this. */
+    /** These fields are guarded by this. */
     private boolean usedByClass;
 
     private boolean usedByTest;
@@ -22,7 +22,7 @@ final class TrackedBroker {
         return broker;
     }
 
-    /** Before a class prepares anything: what other classes left must be gone, also if none of their tests ran. */
+    /** Called before a class's setup. Removes what other classes left behind, even if none of their tests ran. */
     synchronized void beginClass() {
         if (usedByClass) {
             reset();
@@ -30,14 +30,14 @@ final class TrackedBroker {
         usedByClass = true;
     }
 
-    /** Before a class within another prepares anything: what that one has prepared stays if no test has seen it. */
+    /** Called before a nested class's setup. The outer class's setup is retained if no test has used it. */
     synchronized void beginNestedClass() {
         if (usedByTest) {
             reset();
         }
     }
 
-    /** Before each test: the first of a class finds what the class has prepared. */
+    /** Called before each test. The first test of a class sees the class's setup. */
     synchronized void beginTest(String id) {
         if (usedByTest) {
             reset();
@@ -46,7 +46,7 @@ final class TrackedBroker {
         runningTest = id;
     }
 
-    /** Also after a test that was refused, while another still runs. */
+    /** Also called for a test that was rejected while another test still runs. */
     synchronized void endTest(String id) {
         if (id.equals(runningTest)) {
             runningTest = null;

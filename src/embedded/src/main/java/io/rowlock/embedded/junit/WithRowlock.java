@@ -8,9 +8,11 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives the tests of a class a broker: as a parameter of type {@link io.rowlock.embedded.EmbeddedBroker} of tests, life-cycle
- * methods and constructors. Between two tests it is {@linkplain io.rowlock.embedded.EmbeddedBroker#reset() reset}, so that each
- * finds it as it was at first. Nested classes use that of the class around them.
+ * Starts an embedded broker for a JUnit test class. Tests, lifecycle methods and constructors receive it as a parameter
+ * of type {@link io.rowlock.embedded.EmbeddedBroker}.
+ *
+ * <p>The broker is {@linkplain io.rowlock.embedded.EmbeddedBroker#reset() reset} between tests. Nested classes use the
+ * broker of their enclosing class.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -18,22 +20,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RowlockExtension.class)
 public @interface WithRowlock {
 
-    /** Topics to start with: {@code orders}, or {@code orders:12} for another number of partitions than one. */
+    /** The topics to create: {@code orders} for 1 partition, or {@code orders:12} for 12. */
     String[] topics() default {};
 
     /** Kafka's broker settings, such as {@code num.partitions=3}. */
     String[] settings() default {};
 
-    /** How long a broker is used. */
+    /** The lifetime of the broker. */
     Scope scope() default Scope.CLASS;
 
-    /** How long a broker is used. */
+    /** The lifetime of a broker. */
     enum Scope {
-        /** Each test class has its own, so that classes may run beside each other. */
+        /** Each test class has its own broker, so classes can run in parallel. */
         CLASS,
         /**
-         * All test classes in this JVM that ask for the same topics and settings share one, which spares its start. For classes
-         * that run one after the other.
+         * All test classes in this JVM with the same topics and settings share one broker, which saves its start time.
+         * These classes must run sequentially.
          */
         SUITE
     }

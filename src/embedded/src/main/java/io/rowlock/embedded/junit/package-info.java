@@ -1,4 +1,4 @@
-/** A broker for tests with JUnit: {@link io.rowlock.embedded.junit.WithRowlock}. */
+/** JUnit support for the embedded broker. See {@link io.rowlock.embedded.junit.WithRowlock}. */
 @NullMarked
 package io.rowlock.embedded.junit;
 

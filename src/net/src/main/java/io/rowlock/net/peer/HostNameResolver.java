@@ -14,12 +14,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 
 /**
- * Looks up host names as the JVM does everywhere else, but never on an event loop: a name server that does not answer holds up a
- * lookup for many seconds, and with it everybody whose connection lives on that loop. Thread-safe.
+ * Resolves host names with the JVM's resolver, on worker threads. An unresponsive DNS server would otherwise block an
+ * event loop and all its connections for many seconds. Thread-safe.
  */
 final class HostNameResolver extends AddressResolverGroup<InetSocketAddress> {
 
-    /** What knows the addresses of a name; may block. */
+    /** Finds the addresses of a host name. May block. */
     @FunctionalInterface
     interface Lookup {
         InetAddress[] find(String name) throws UnknownHostException;
@@ -34,7 +34,7 @@ final class HostNameResolver extends AddressResolverGroup<InetSocketAddress> {
         this.lookup = lookup;
     }
 
-    /** A new one each time: those that Netty keeps for each loop would live as long as the loop. */
+    /** Creates a resolver per call, because those that Netty caches live as long as their event loop. */
     @Override
     public AddressResolver<InetSocketAddress> getResolver(EventExecutor loop) {
         return newResolver(loop);

@@ -14,11 +14,13 @@ import io.rowlock.protocol.MessageWriter;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A request to a peer, from sending it to its answer; part of every asking end, whatever it sends over. Confined to the
+ * A request to a peer, from sending until its response. TCP and simulated connections both use it. Confined to the
  * connection's event loop.
  */
 public final class InFlightRequest implements Response {
-    /** Twice what a request may name: an answer has an element for each, and lists of aborted transactions beside them. */
+    /**
+     * Twice a request's limit: a response has an element for each requested one, plus lists of aborted transactions.
+     */
     private static final int RESPONSE_ELEMENTS_MAX = 500_000;
 
     private final ApiKey api;
@@ -30,7 +32,7 @@ public final class InFlightRequest implements Response {
     private Scheduler.Timer timeout = () -> false;
 
     /**
-     * @param correlationId of no other request that waits on the connection
+     * @param correlationId unique among the connection's requests in flight
      * @param answer completed by {@link #succeed} or {@link #fail}
      */
     public InFlightRequest(
@@ -48,7 +50,7 @@ public final class InFlightRequest implements Response {
         this.result = answer;
     }
 
-    /** Ends {@code timer} with the wait. */
+    /** Sets the timer to cancel when the request completes. */
     public void setTimeoutTimer(Scheduler.Timer timer) {
         timeout = timer;
     }
@@ -67,14 +69,14 @@ public final class InFlightRequest implements Response {
         return out;
     }
 
-    /** The request is on its way; nothing is held for it here. */
+    /** A request holds no resources. */
     @Override
     public void release() {}
 
     /**
-     * Reads the answer, whose records get references of their own.
+     * Decodes the response, and retains its records.
      *
-     * @throws MalformedMessageException if {@code frame} is no answer to this request
+     * @throws MalformedMessageException if {@code frame} is not the response to this request
      */
     public ApiMessage read(ByteBuf frame) {
         int correlation = MessageReader.readInt(frame.duplicate());
@@ -88,7 +90,7 @@ public final class InFlightRequest implements Response {
         return read;
     }
 
-    /** Hands {@code read} to whoever asked. */
+    /** Completes the request with its response. */
     public void succeed(ApiMessage read) {
         timeout.cancel();
         if (!result.complete(read)) {
@@ -96,7 +98,7 @@ public final class InFlightRequest implements Response {
         }
     }
 
-    /** Tells whoever asked that no answer will come. */
+    /** Fails the request. */
     public void fail(Throwable cause) {
         timeout.cancel();
         result.completeExceptionally(cause);

@@ -7,31 +7,36 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * The asking end of one Kafka connection to another node. Requests may be sent while earlier ones wait; they are answered in
- * their order. Thread-safe, never blocks.
+ * The client side of a Kafka connection to another node. Requests are pipelined, and responses arrive in request order.
+ * Thread-safe and non-blocking.
  */
 public interface PeerConnection {
 
     /**
-     * Sends a request. Completes with the answer, or fails with a {@link PeerUnreachableException} once the connection is
-     * closed, by whomever, or the answer did not come within {@code limit}, which closes the connection: then it is unknown
-     * whether the other node acted upon the request. Fails with a {@link java.util.concurrent.RejectedExecutionException}, and
-     * without sending anything, while the other node has too much to answer or to take already. Completes on the connection's
-     * event loop. The request is left alone by the caller until then.
+     * Sends a request, and completes with the response on the connection's event loop. The caller must not modify the
+     * request until then.
      *
-     * <p>Records in the answer are slices of what was received. They belong to the caller, who releases them ({@code
-     * BufferRecords}).
+     * <p>Fails with a {@link PeerUnreachableException} if the connection closes, or if no response arrives within
+     * {@code limit}, which closes it. The other node may have processed the request in both cases. Fails with a
+     * {@link java.util.concurrent.RejectedExecutionException}, without sending, while too many requests or bytes are
+     * pending.
+     *
+     * <p>Records in the response are slices of the receive buffer ({@code BufferRecords}). The caller must release
+     * them.
      */
     CompletionStage<ApiMessage> send(ApiKey api, short version, ApiMessage request, Duration limit);
 
-    /** The event loop on which answers come, for work on them that does not block; where there is none, the caller's thread. */
+    /**
+     * Returns the event loop on which responses arrive, for non-blocking work. The default runs tasks on the caller's
+     * thread.
+     */
     default Executor loop() {
         return Runnable::run;
     }
 
-    /** Completes when the connection is closed, by whomever and for whatever reason; never fails. */
+    /** Completes when the connection is closed for any reason. Never fails. */
     CompletionStage<Void> closed();
 
-    /** Closes the connection; what waits for an answer fails. */
+    /** Closes the connection, and fails the requests in flight. */
     void close();
 }

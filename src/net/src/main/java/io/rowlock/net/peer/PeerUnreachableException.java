@@ -2,7 +2,7 @@ package io.rowlock.net.peer;
 
 import org.jspecify.annotations.Nullable;
 
-/** Another node cannot be reached now, or the connection to it has ended. Says nothing of what became of requests. */
+/** Another node is unreachable, or the connection to it has closed. The outcome of requests in flight is unknown. */
 public final class PeerUnreachableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -19,8 +19,8 @@ public final class PeerUnreachableException extends RuntimeException {
     }
 
     /**
-     * Whether the other machine answered that nobody listens at this address: its operating system lives, and the node's
-     * process does not, or has not opened its listener yet. A silent network never looks like that.
+     * Returns whether the connection was refused: the other machine is up, but no process listens at the address. A
+     * network that drops packets never causes this.
      */
     public boolean refused() {
         return refused;

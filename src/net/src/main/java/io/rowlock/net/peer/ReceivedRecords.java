@@ -9,13 +9,13 @@ import io.rowlock.protocol.message.ShareFetchResponse;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The records in answers that were received: slices of the frame, each with a reference of its own. */
+/** Manages the reference counts of the records in a received response, which are slices of its frame. */
 public final class ReceivedRecords {
     private ReceivedRecords() {}
 
     /**
-     * Gives each slice of records in {@code answer} a reference, so that it outlives the frame that was read. Where there are
-     * none, nothing is referred to: nobody has to release {@link BufferRecords#EMPTY}.
+     * Retains each slice of records, so that it outlives the frame. Empty slices become {@link BufferRecords#EMPTY},
+     * which needs no release.
      */
     static void retain(ApiMessage answer) {
         if (answer instanceof FetchResponse fetch) {
@@ -42,7 +42,7 @@ public final class ReceivedRecords {
         return records;
     }
 
-    /** Lets go of all records of a received {@code answer}; for whoever wants none of them. */
+    /** Releases all records of a received response. */
     public static void release(ApiMessage answer) {
         if (answer instanceof FetchResponse fetch) {
             fetch.responses().forEach(topic -> topic.partitions().forEach(one -> release(one.records())));

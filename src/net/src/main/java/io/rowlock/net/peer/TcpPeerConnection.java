@@ -28,9 +28,11 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to another node over TCP. Whatever it sends that is not the answer that is due (another's, one too long, one
- * that cannot be read, one that nobody asked for) closes the connection, because nothing behind it can be trusted. Confined
- * to its event loop but for the methods of {@link PeerConnection}.
+ * A TCP connection to another node.
+ *
+ * <p>Any frame other than the expected response closes the connection, because later bytes cannot be trusted. That
+ * covers a wrong correlation id and an oversized, malformed or unsolicited frame. Confined to its event loop, except
+ * for the methods of {@link PeerConnection}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the channel tells by its events how writes and closing went
 final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements PeerConnection {
@@ -49,7 +51,7 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
     private int nextCorrelationId;
     private boolean inactive;
 
-    /** @param peer what messages call the other node */
+    /** @param peer the other node's name in messages */
     TcpPeerConnection(Channel channel, ConnectionResources shared, String clientId, String peer) {
         this.channel = channel;
         this.shared = shared;
@@ -73,8 +75,7 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
     private void start(
             ApiKey api, short version, ApiMessage request, Duration limit, CompletableFuture<ApiMessage> answer) {
         ChannelHandlerContext ctx = context;
-        // A channel that is closed and has not said so yet takes no more bytes either, which is not for lack of
-        // answers.
+        // A closed channel is unwritable before its close event arrives. That must not look like backpressure.
         if (inactive || reason != null || ctx == null || !channel.isActive()) {
             answer.completeExceptionally(reason());
             return;
@@ -88,7 +89,7 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
         try {
             FrameWriter.write(ctx, sent, shared.allocator());
         } catch (RuntimeException e) {
-            // Nothing of it was written, so the connection stays as good as it was.
+            // Nothing was written, so the connection remains usable.
             answer.completeExceptionally(e);
             return;
         }
@@ -156,7 +157,10 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
         }
     }
 
-    /** What the caller keeps of the frame are its records, which are counted by nobody: it asked for so many bytes. */
+    /**
+     * The caller keeps only the frame's records. They do not count against the budget, because the caller chose their
+     * size.
+     */
     private void readResponse(ByteBuf frame) {
         InFlightRequest first = inFlight.peek();
         if (first == null) {
@@ -196,7 +200,7 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
         closeWith("the connection to " + peer + " was closed: " + what, null);
     }
 
-    /** What waits fails once the channel says that it is closed. */
+    /** Closes the channel. Requests in flight fail with this reason when the close event arrives. */
     private void closeWith(String why, @Nullable Throwable cause) {
         if (reason == null) {
             reason = new PeerUnreachableException(why, false, cause);

@@ -27,12 +27,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Connections to other nodes over TCP, spread over Vert.x's event loops. Thread-safe. */
+/** Opens TCP connections to other nodes, spread over Vert.x's event loops. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that closes is heard of by its handler
 public final class TcpPeerNetwork implements PeerNetwork {
-    /** What half-received answers may take together; a longer one is received alone. */
+    /** The memory budget for partially received responses. A larger response is received alone. */
     private static final long RESPONSE_BUDGET_BYTES = 64 << 20;
-    /** A peer that behaves strangely must not fill the log. */
+    /** Keeps a misbehaving peer from flooding the log. */
     private static final int LOG_LINES_MAX = 20;
 
     private static final Duration LOG_LINES_PERIOD = Duration.ofMinutes(1);
@@ -45,12 +45,12 @@ public final class TcpPeerNetwork implements PeerNetwork {
     private final SystemErrors errors = SystemErrors.load();
 
     /**
-     * With bounds apart from those of the connections that others open to this node, so that clients who use theirs up
-     * hinder no replication.
+     * Creates a network with its own limits, so that clients which exhaust the listeners' limits cannot stall
+     * replication.
      *
-     * @param clock for bounds on log lines
-     * @param answerBytesMax the longest answer that is taken
-     * @param clientId what this node calls itself in requests
+     * @param clock for rate-limiting log lines
+     * @param answerBytesMax the largest accepted response
+     * @param clientId the client id in requests
      */
     public TcpPeerNetwork(Vertx vertx, Clock clock, int answerBytesMax, String clientId) {
         this(
@@ -69,10 +69,8 @@ public final class TcpPeerNetwork implements PeerNetwork {
     }
 
     /**
-     * @param shared bounds: of an answer, of requests without an answer, of what has not been sent
-     * @param clientId what this node calls itself in requests
-     * @param inProcess whether connections to a {@link TcpServer} of this process and class loader do without a socket; all else
-     *     about them is the same
+     * @param shared the limits on response size, requests in flight and unsent bytes
+     * @param clientId the client id in requests
      */
     public TcpPeerNetwork(Vertx vertx, ConnectionResources shared, String clientId, boolean inProcess) {
         this.vertx = (VertxInternal) vertx;
@@ -113,7 +111,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(opening)
                 .connect(InetSocketAddress.createUnresolved(host, port));
-        // The resolution of the name takes its time, too.
+        // Netty's connect timeout does not cover name resolution.
         var timer = loop.schedule(
                 () -> {
                     if (connected.completeExceptionally(new PeerUnreachableException(
@@ -129,7 +127,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
         });
     }
 
-    /** One attempt. The handler is there before the first byte can arrive. */
+    /** One connection attempt. It installs the handler before the first byte can arrive. */
     private final class ConnectAttempt extends ChannelInitializer<Channel> {
         private final String peer;
         private final CompletableFuture<TcpPeerConnection> connection = new CompletableFuture<>();
@@ -147,7 +145,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
 
         void done(ChannelFuture attempt, CompletableFuture<PeerConnection> connected) {
             if (!attempt.isSuccess()) {
-                // One that was cancelled while its host's name was looked up is still open.
+                // A channel that was cancelled during name resolution is still open.
                 attempt.channel().close();
                 Throwable cause = attempt.cause();
                 connected.completeExceptionally(new PeerUnreachableException(
@@ -158,7 +156,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
         }
     }
 
-    /** A timeout, and with a native transport any other error, has the same exception class as a refusal. */
+    /** A timeout, and with a native transport any other error, has the same exception class as a refused connection. */
     private boolean isConnectionRefused(Throwable cause) {
         return cause instanceof ConnectException
                 && !(cause instanceof ConnectTimeoutException)

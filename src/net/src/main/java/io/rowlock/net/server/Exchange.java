@@ -8,10 +8,12 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and the way to answer it. Whoever receives it calls exactly one of {@link #respond}, {@link
- * #completeWithoutResponse} and {@link #fail}, once, on any thread, and not before memory of the frame that it retained is no
- * longer needed: until then the request counts as in flight, and until the answer its bytes as used, unless others wait for memory. That is what keeps
- * a client from sending faster than the node works.
+ * One request and the means to respond to it.
+ *
+ * <p>The handler calls exactly one of {@link #respond}, {@link #completeWithoutResponse} and {@link #fail}, on any
+ * thread, once it no longer needs the frame. Until then the request counts as in flight. A retained frame counts
+ * against the memory budget until the response, or until its release if other connections wait for memory. This keeps a
+ * client from sending faster than the node can work.
  */
 public final class Exchange {
     private static final AtomicIntegerFieldUpdater<Exchange> ENDED =
@@ -19,7 +21,7 @@ public final class Exchange {
 
     private final ServerConnection connection;
     private final ByteBuf frame;
-    /** Null once the frame's memory counts as free. */
+    /** Null once the frame's memory is reclaimed. */
     private @Nullable ReceiveBuffer source;
 
     private boolean frameReleased;
@@ -37,7 +39,7 @@ public final class Exchange {
         this.frame = frame;
     }
 
-    /** The request without its length field. Valid until its handler returns; who needs it longer retains it. */
+    /** Returns the request without its length field. A handler that needs it after returning must retain it. */
     public ByteBuf frame() {
         return frame;
     }
@@ -46,7 +48,7 @@ public final class Exchange {
         return connection;
     }
 
-    /** The handler has returned. If nobody retained the frame, its memory is free at once and not with the answer. */
+    /** Called when the handler returns. Reclaims the frame's memory at once unless the handler retained it. */
     void releaseFrame() {
         frameReleased = true;
         if (frame.release() || done) {
@@ -54,15 +56,15 @@ public final class Exchange {
         }
     }
 
-    /** Counts the frame's memory as free if nobody has it any more, though the request still waits for its answer. */
+    /** Reclaims the frame's memory if it has been released, although the response is still pending. */
     void reclaimUnusedMemory() {
-        // The object may stand for another frame by now, which can only put this off.
+        // The pooled object may already represent another frame, which can only delay the reclaim.
         if (frameReleased && frame.refCnt() == 0) {
             reclaimMemory();
         }
     }
 
-    /** Sends {@code answer} when all earlier requests of the connection are answered; takes it over in any case. */
+    /** Sends the response after those of all earlier requests on the connection. Always takes ownership of it. */
     public void respond(Response answer) {
         if (!ENDED.compareAndSet(this, 0, 1)) {
             answer.release();
@@ -72,7 +74,7 @@ public final class Exchange {
         end();
     }
 
-    /** Ends a request to which the protocol has no answer. */
+    /** Completes a request for which the protocol has no response. */
     public void completeWithoutResponse() {
         if (!ENDED.compareAndSet(this, 0, 1)) {
             throw new IllegalStateException("the request was answered before");
@@ -80,7 +82,9 @@ public final class Exchange {
         end();
     }
 
-    /** Closes the connection because the request cannot be answered. Returns false if it was answered before. */
+    /**
+     * Closes the connection, because the request cannot be served. Returns false if the request was already completed.
+     */
     public boolean fail(Throwable cause) {
         if (!ENDED.compareAndSet(this, 0, 1)) {
             return false;
@@ -98,7 +102,7 @@ public final class Exchange {
         try {
             connection.loop().execute(this::ended);
         } catch (RejectedExecutionException loopIsGone) {
-            // The process stops: no event loop is left that would mind its buffers, but files must be let go of.
+            // The process is stopping. Buffers no longer matter, but files must be released.
             releaseResponse();
         }
     }
@@ -128,7 +132,7 @@ public final class Exchange {
         return failure;
     }
 
-    /** The response, whose release is now the caller's matter; null if there is none. */
+    /** Returns the response, which the caller must release, or null if there is none. */
     @Nullable
     Response takeResponse() {
         Response taken = response;

@@ -8,8 +8,8 @@ import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 
 /**
- * Closes a connection that has no requests and neither receives nor sends for between the given time and a quarter
- * more. Looks now and then instead of noting the time of every read and write. Confined to the event loop.
+ * Closes a connection that has had no requests and no traffic for 1 to 1.25 times the idle timeout. It polls, so that
+ * reads and writes need no timestamp. Confined to the connection's event loop.
  */
 final class IdleConnectionMonitor {
     private static final System.Logger LOG = System.getLogger(IdleConnectionMonitor.class.getName());
@@ -49,7 +49,7 @@ final class IdleConnectionMonitor {
         }
     }
 
-    /** Changes whenever something was received or sent. */
+    /** Returns a value that changes whenever bytes are received or sent. */
     private long activity() {
         ChannelOutboundBuffer out = channel.unsafe().outboundBuffer();
         long sending = out == null ? 0 : out.currentProgress() + out.totalPendingWriteBytes() + out.size();

@@ -2,7 +2,7 @@ package io.rowlock.net.server;
 
 import java.io.IOException;
 
-/** An address cannot be listened on: it is in use, not this machine's, or not permitted. */
+/** A listener cannot bind its address: it is in use, not local, or not permitted. */
 public final class ListenException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class ListenException extends IOException {
         this.port = port;
     }
 
-    /** The port that was asked for. */
+    /** Returns the requested port. */
     public int port() {
         return port;
     }

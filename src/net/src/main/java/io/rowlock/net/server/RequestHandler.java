@@ -1,14 +1,14 @@
 package io.rowlock.net.server;
 
-/** The server's view of one connection: called on its event loop only. */
+/** Handles the requests of one connection. Called only on the connection's event loop. */
 public interface RequestHandler {
 
     /**
-     * A request has arrived. It is answered through {@code exchange}, now or later, by any thread; its frame is valid
-     * until this returns, unless retained. An exception closes the connection.
+     * Handles a request. Any thread may respond through {@code exchange}, now or later. The frame is valid until this
+     * method returns, unless it is retained. An exception closes the connection.
      */
     void handle(Exchange exchange);
 
-    /** The connection is gone; answers to what is under way are dropped. */
+    /** Called after a disconnect. Responses to requests in flight are dropped. */
     default void closed() {}
 }

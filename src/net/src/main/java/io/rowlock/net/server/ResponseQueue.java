@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of a connection that are not answered yet, and the one place from which answers leave: in the order of the
- * requests, and with one flush for all that became ready in a turn of the event loop. Confined to the event loop.
+ * Holds a connection's requests in flight, and writes their responses in request order. Responses that become ready in
+ * the same turn of the event loop share one flush. Confined to the connection's event loop.
  */
 final class ResponseQueue {
     private final ByteBufAllocator allocator;
@@ -35,7 +35,7 @@ final class ResponseQueue {
         requests.forEach(Exchange::reclaimUnusedMemory);
     }
 
-    /** Requests without an answer, or whose answer waits for an earlier one's. */
+    /** Counts the requests that have no response yet, or whose response waits for an earlier one. */
     int size() {
         return requests.size();
     }
@@ -45,9 +45,9 @@ final class ResponseQueue {
     }
 
     /**
-     * Sends what nothing earlier stands before.
+     * Writes the completed responses at the head of the queue.
      *
-     * @throws RuntimeException if an answer cannot be encoded; what was sent before it stays sent
+     * @throws RuntimeException if a response cannot be encoded; earlier responses stay written
      */
     void sendReady() {
         for (Exchange first = requests.peek(); first != null && first.done(); first = requests.peek()) {
@@ -61,7 +61,7 @@ final class ResponseQueue {
         }
     }
 
-    /** Until {@link #flushHeld()} there is more to come. */
+    /** Defers flushing until {@link #flushHeld()}, because more responses may follow. */
     void holdFlush() {
         holding = true;
     }
@@ -88,7 +88,7 @@ final class ResponseQueue {
         }
     }
 
-    /** Nothing can be sent any more. Requests still under way drop their answers when they end. */
+    /** Releases the completed responses after a disconnect. The other requests release theirs when they complete. */
     void drop() {
         for (Exchange request : requests) {
             if (request.done()) {

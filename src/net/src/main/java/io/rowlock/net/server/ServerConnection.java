@@ -26,9 +26,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's end of a connection. Hands requests over as they arrive, sends answers in the order of the requests, and
- * stops reading while a bound is reached: requests or bytes in flight, answers not taken, the node's budget. Confined to
- * its event loop but for what says otherwise.
+ * The server side of a connection. It dispatches requests as they arrive, and sends responses in request order.
+ *
+ * <p>Reading pauses at any limit: requests or bytes in flight, unsent responses, or the node's memory budget. Confined
+ * to its event loop, except for the methods marked as thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the channel tells by its events how writes and closing went
 public final class ServerConnection extends ChannelInboundHandlerAdapter {
@@ -53,7 +54,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private long received;
     private @Nullable IdleConnectionMonitor idleWatch;
 
-    /** For one channel; {@code handlers} makes the handler of its requests. */
+    /** @param handlers creates the request handler of this connection */
     public ServerConnection(
             Channel channel, ConnectionResources shared, Function<ServerConnection, RequestHandler> handlers) {
         this.channel = channel;
@@ -66,28 +67,28 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         this.handler = handlers.apply(this);
     }
 
-    /** Where the client is, or null if that is unknown. Any thread. */
+    /** Returns the client's address, or null if it is unknown. Thread-safe. */
     public @Nullable InetSocketAddress remoteAddress() {
         SocketAddress address = channel.remoteAddress();
         return address instanceof InetSocketAddress inet ? inet : null;
     }
 
-    /** The thread that this connection is confined to. Any thread. */
+    /** Returns the connection's event loop. Thread-safe. */
     public EventLoop loop() {
         return channel.eventLoop();
     }
 
-    /** Timers on {@link #loop()}. Any thread. */
+    /** Returns a scheduler on {@link #loop()}. Thread-safe. */
     public Scheduler scheduler() {
         return scheduler;
     }
 
-    /** Whether the caller runs on {@link #loop()}. Any thread. */
+    /** Returns whether the caller runs on {@link #loop()}. Thread-safe. */
     public boolean inLoop() {
         return channel.eventLoop().inEventLoop();
     }
 
-    /** Takes no further requests for {@code time}: how a client that exceeds its quota is held back. */
+    /** Accepts no requests for {@code time}, to throttle a client that exceeds its quota. */
     public void mute(Duration time) {
         mutes++;
         scheduler.schedule(time, () -> {
@@ -97,14 +98,14 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         pump();
     }
 
-    /** Takes no further requests, answers those in flight, then closes. */
+    /** Stops accepting requests, responds to those in flight, and then closes. */
     public void drain() {
         draining = true;
         pump();
         closeIfDrained();
     }
 
-    /** Closes at once. Any thread. */
+    /** Closes the connection at once. Thread-safe. */
     public void close() {
         channel.close();
     }
@@ -166,7 +167,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Hands over what has arrived as far as the bounds allow, and says whether to read on. */
+    /** Dispatches the received requests as far as the limits allow, and then resumes or pauses reading. */
     private void pump() {
         if (pumping || closed) {
             return;
@@ -226,8 +227,8 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Gives others the memory of requests that only wait for their answers: a follower that stands still must hold up nobody but those who
-     * write to what it follows.
+     * Reclaims the memory of requests that only wait for their response. A stalled follower must delay only the
+     * producers of its own partitions.
      */
     void reclaimUnusedMemory() {
         if (!closed) {
@@ -236,7 +237,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** On the event loop: {@code exchange} was answered, or will never be. */
+    /** Called on the event loop when {@code exchange} has completed or failed. */
     void onExchangeEnded(Exchange exchange) {
         if (closed) {
             exchange.releaseResponse();
@@ -278,7 +279,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Grows with every read. */
+    /** Counts the reads. */
     long received() {
         return received;
     }

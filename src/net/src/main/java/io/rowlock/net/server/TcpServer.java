@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing a channel is heard of by its close future
 public final class TcpServer {
-    /** While connections wait for memory, the others are asked so often for what they do not use. */
+    /** The interval at which unused memory is reclaimed while connections wait for the budget. */
     private static final long RECLAIM_INTERVAL_MS = 500;
 
     private final VertxInternal vertx;
@@ -55,24 +55,24 @@ public final class TcpServer {
     private final Runnable memoryWatcher = this::scheduleReclaim;
 
     /**
-     * Where to listen.
+     * The settings of a listener.
      *
      * @param host a name or address of this machine
-     * @param port 0 for a free one
-     * @param eventLoops over how many event loops connections are spread
-     * @param connectionsMax connections beyond so many, of all servers with the same resources, are closed as they come;
-     *     asked anew for each: Kafka's {@code max.connections}
-     * @param backlog connections that the system keeps until they are accepted
+     * @param port 0 for any free port
+     * @param eventLoops the number of event loops that serve connections
+     * @param connectionsMax Kafka's {@code max.connections}, shared by all servers with the same resources. It is read
+     *     for each new connection, and connections above it are closed
+     * @param backlog the length of the operating system's accept queue
      */
     public record Settings(String host, int port, int eventLoops, IntSupplier connectionsMax, int backlog) {
 
-        /** With a limit of connections that stays. */
+        /** Uses a fixed connection limit. */
         public Settings(String host, int port, int eventLoops, int connectionsMax, int backlog) {
             this(host, port, eventLoops, () -> connectionsMax, backlog);
         }
     }
 
-    /** {@code handlers} makes the handler for each new connection, on the connection's event loop. */
+    /** @param handlers creates the handler of each new connection, on that connection's event loop */
     public TcpServer(
             Vertx vertx,
             Settings settings,
@@ -84,9 +84,7 @@ public final class TcpServer {
         this.handlers = handlers;
     }
 
-    /**
-     * Starts to listen; to be called once. Completes with the port, or exceptionally with a {@link ListenException}.
-     */
+    /** Starts listening. Call it once. Completes with the port, or fails with a {@link ListenException}. */
     public CompletionStage<Integer> start() {
         CompletableFuture<Integer> started = new CompletableFuture<>();
         Future<Channel> binding = AsyncResolveConnectHelper.doBind(
@@ -195,19 +193,19 @@ public final class TcpServer {
         }
     }
 
-    /** How many connections are open. */
+    /** Returns the number of open connections. */
     public int connections() {
         return connections.size();
     }
 
-    /** Closes the connections that are open now, whatever waits there for an answer, and goes on listening. Any thread. */
+    /** Closes all open connections, even with requests in flight, and keeps listening. */
     public void closeConnections() {
         connections.forEach(ServerConnection::close);
     }
 
     /**
-     * Takes no more connections and no more requests, and gives those in flight until {@code limit} to be answered;
-     * completes when all connections are closed and the port is free.
+     * Stops accepting connections and requests, and gives the requests in flight until {@code limit} to complete.
+     * Completes when all connections are closed and the port is free.
      */
     public CompletionStage<Void> stop(Duration limit) {
         stopping = true;
@@ -244,7 +242,7 @@ public final class TcpServer {
         return closed;
     }
 
-    /** A closed socket that a selector knows is let go of only when that selector selects again. */
+    /** A closed socket that is registered with a selector is released only at the next select. */
     private void whenPortIsFree(Runnable task) {
         EventLoop acceptor = vertx.getAcceptorEventLoopGroup().next();
         acceptor.execute(() -> acceptor.schedule(task, 1, TimeUnit.MILLISECONDS));

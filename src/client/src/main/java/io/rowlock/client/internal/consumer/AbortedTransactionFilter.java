@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The transactions that a reader of one answer must not see, as far as it has come (KIP-98). Used by one thread at a time. */
+/**
+ * Filters control batches and aborted transactions out of one fetch response, in log order (KIP-98). Not thread-safe.
+ */
 final class AbortedTransactionFilter {
 
     private final Deque<AbortedTransaction> ahead;
@@ -21,7 +23,7 @@ final class AbortedTransactionFilter {
                 .toList());
     }
 
-    /** Whether nobody is to see the next batch. */
+    /** Returns whether the next batch must be hidden from the application. */
     boolean shouldSkip(RecordBatch batch) {
         for (AbortedTransaction next = ahead.peek();
                 next != null && next.firstOffset() <= batch.lastOffset();

@@ -11,27 +11,30 @@ import java.util.Deque;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** How far a consumer is in one of its partitions, and what was fetched of it and is not delivered yet. Confined. */
+/**
+ * The state of one assigned partition: its position, and the records that are fetched but not yet delivered. Confined
+ * to the client's event loop.
+ */
 final class AssignedPartition {
 
     private static final LogPosition NO_POSITION = new LogPosition(-1, LogPosition.NO_EPOCH);
 
     private final TopicPartition id;
     private final Deque<FetchedRecords> fetched = new ArrayDeque<>();
-    /** The records that were read out of the first of them. */
+    /** The records decoded from the head of {@link #fetched}. */
     private final Deque<IncomingRecord> ready = new ArrayDeque<>();
 
-    /** Where to begin, until it is known which offset that is. */
+    /** The requested start, until it is resolved to an offset. */
     private @Nullable StartOffset start;
 
     private boolean lookupInFlight;
-    /** Whether {@link #start} is where the configuration says, for lack of an offset. */
+    /** Whether {@link #start} comes from an offset reset. */
     private boolean isReset;
-    /** The topic that was read since the start was found; null before. */
+    /** The id of the topic that was read since the start was resolved; null before the first response. */
     private @Nullable UUID topicId;
-    /** What follows {@link #ready}. */
+    /** The position after {@link #ready}. */
     private LogPosition next = NO_POSITION;
-    /** What follows {@link #fetched}. */
+    /** The position after {@link #fetched}. */
     private LogPosition fetchPosition = NO_POSITION;
 
     private @Nullable FetchedRecords decoding;
@@ -51,7 +54,7 @@ final class AssignedPartition {
         return id;
     }
 
-    /** Begins anew elsewhere. */
+    /** Discards the position and the fetched records, and starts again at {@code where}. */
     void seek(StartOffset where) {
         discardFetched();
         start = where;
@@ -63,7 +66,7 @@ final class AssignedPartition {
         fetchPosition = NO_POSITION;
     }
 
-    /** Begins anew where the configuration says, for lack of an offset. */
+    /** Like {@link #seek}, for an offset reset. */
     void reset(StartOffset where) {
         seek(where);
         isReset = true;
@@ -74,8 +77,8 @@ final class AssignedPartition {
     }
 
     /**
-     * A leader had this topic to read from where this is. What the cluster said before may have been out of date when the start was
-     * found.
+     * Remembers the topic id of the first successful fetch. The metadata may have been stale when the start was
+     * resolved, so only a leader's response is trusted.
      */
     void bindTopicId(UUID id) {
         if (topicId == null) {
@@ -84,31 +87,29 @@ final class AssignedPartition {
     }
 
     /**
-     * Whether the topic is still the one whose offsets these are, and none that was made anew under its name.
-     *
-     * @param id what the cluster says now
+     * Returns whether the position belongs to the topic with this id. False means that the topic was deleted and
+     * re-created.
      */
     boolean matchesTopicId(UUID id) {
         return topicId == null || topicId.equals(id);
     }
 
-    /** Where to begin, if it is not known yet which offset that is and nobody looks for it; null otherwise. */
+    /** Returns the unresolved start if a lookup is due and none is in flight; otherwise null. */
     @Nullable
     StartOffset startToLookUp(long nowNanos) {
         return lookupInFlight || held || nowNanos - notBeforeNanos < 0 ? null : start;
     }
 
-    /** Somebody looks for the start. */
     void markLookupInFlight() {
         lookupInFlight = true;
     }
 
-    /** Whether {@code asked} is still the start that is looked for. */
+    /** Returns whether {@code requested} is still the start to resolve. */
     boolean hasPendingStart(StartOffset asked) {
         return start == asked;
     }
 
-    /** The start is found; does nothing if it is another one by now. */
+    /** Sets the position. Does nothing if a seek has replaced {@code requested} in the meantime. */
     void resolveStart(StartOffset asked, LogPosition where) {
         if (hasPendingStart(asked)) {
             start = null;
@@ -119,20 +120,20 @@ final class AssignedPartition {
         }
     }
 
-    /** Goes on from there: the log does not have what was to come next. */
+    /** Moves the position back after a log truncation. */
     void moveTo(LogPosition where) {
         discardFetched();
         next = where;
         fetchPosition = where;
     }
 
-    /** Offset of the next record to be delivered; -1 while it is not known. */
+    /** Returns the offset of the next record to deliver, or -1 while it is unknown. */
     long position() {
         IncomingRecord first = ready.peek();
         return first == null ? next.offset() : first.offset();
     }
 
-    /** Whether records are wanted at all, and it is known which. */
+    /** Returns whether the partition has a position and is neither paused nor held. */
     boolean isActive() {
         return start == null && !paused && !held;
     }
@@ -145,34 +146,32 @@ final class AssignedPartition {
         paused = on;
     }
 
-    /** Nothing is done for the partition while the application is told that it has it. */
+    /** Suspends lookups, fetches and delivery while a rebalance callback for this partition runs. */
     void hold(boolean on) {
         held = on;
     }
 
-    /** Whether the last failure is long enough ago. */
     boolean isBackoffOver(long nowNanos) {
         return nowNanos - notBeforeNanos >= 0;
     }
 
-    /** Something has to be tried again after {@code pause}. */
+    /** Counts a failure, and delays the next attempt by {@code pause}. */
     void backOff(Duration pause, long nowNanos) {
         failures++;
         lookupInFlight = false;
         notBeforeNanos = nowNanos + pause.toNanos();
     }
 
-    /** Nothing is wrong any more. */
     void resetFailures() {
         failures = 0;
     }
 
-    /** In a row. */
+    /** Returns the number of consecutive failures. */
     int failures() {
         return failures;
     }
 
-    /** What to fetch next. */
+    /** Returns the position of the next fetch. */
     LogPosition fetchPosition() {
         return fetchPosition;
     }
@@ -183,12 +182,12 @@ final class AssignedPartition {
         fetchPosition = records.end();
     }
 
-    /** Of records that are not delivered yet, as they came. */
+    /** Returns the wire size of the fetched records that are not yet decoded. */
     long fetchedBytes() {
         return fetchedBytes;
     }
 
-    /** Lets go of what is not delivered; it is fetched again. */
+    /** Discards the undelivered records, so that they are fetched again. */
     void discardFetched() {
         long position = position();
         next = new LogPosition(position, position == next.offset() ? next.lastEpoch() : LogPosition.NO_EPOCH);
@@ -199,7 +198,10 @@ final class AssignedPartition {
         decoding = null;
     }
 
-    /** What to read records out of now; null if there is nothing, or that happens already. */
+    /**
+     * Returns the records to decode next. Returns null if there are none, decoding is in progress, or decoded records
+     * remain.
+     */
     @Nullable
     FetchedRecords startDecoding() {
         if (decoding != null || !ready.isEmpty()) {
@@ -209,12 +211,12 @@ final class AssignedPartition {
         return decoding;
     }
 
-    /** Whether somebody waits for what is read out of {@code from}. */
+    /** Returns whether the result of decoding {@code from} is still needed. */
     boolean isDecoding(FetchedRecords from) {
         return decoding == from;
     }
 
-    /** Takes what was read out of the records that are being read. */
+    /** Queues a decoded chunk for delivery. */
     void finishDecoding(FetchedRecords from, Chunk piece) {
         failures = 0;
         decoding = null;
@@ -226,7 +228,7 @@ final class AssignedPartition {
         fetchedBytes = fetched.stream().mapToLong(FetchedRecords::bytes).sum();
     }
 
-    /** The next record that is ready; null if there is none. */
+    /** Returns the next decoded record, or null if there is none. */
     @Nullable
     IncomingRecord poll() {
         return ready.poll();

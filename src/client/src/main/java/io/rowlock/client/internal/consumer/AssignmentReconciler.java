@@ -17,14 +17,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Gives a consumer partitions and takes them from it, one after the other, and waits for what the application has to do then, though
- * not for ever. Confined.
+ * Applies assignment changes one at a time. Each change waits for the application's rebalance callback, up to a
+ * timeout. Confined to the client's event loop.
  */
 public final class AssignmentReconciler {
 
     private static final System.Logger LOG = System.getLogger(AssignmentReconciler.class.getName());
 
-    /** What the application hears. */
+    /** The application's rebalance callbacks. */
     public interface Listener {
         Uni<Void> assigned(Set<TopicPartition> partitions);
 
@@ -39,17 +39,17 @@ public final class AssignmentReconciler {
     private final Duration timeout;
     private final ClientLoop loop;
     private final Runnable wake;
-    /** Those of which the application hears already that it has to give them up. */
+    /** The partitions whose revocation callback is running. */
     private final Set<TopicPartition> revoking = new HashSet<>();
 
-    /** How often all partitions were lost. */
+    /** Counts the calls of {@link #loseAll}. */
     private int losses;
 
     private CompletionStage<Void> last = CompletableFuture.completedFuture(null);
 
     /**
-     * @param limit for what the application does
-     * @param wake run when there are partitions to read
+     * @param limit the timeout of each callback
+     * @param wake runs when new partitions can be read
      */
     AssignmentReconciler(
             ConsumerAssignment assignment,
@@ -66,7 +66,7 @@ public final class AssignmentReconciler {
         this.wake = wake;
     }
 
-    /** Completes when they are read, or lost before it came to that. */
+    /** Adds partitions. Completes when they can be read, or when they were lost before that. */
     public CompletionStage<Void> assign(Map<TopicPartition, StartOffset> starts) {
         int before = losses;
         return enqueue(() -> {
@@ -86,12 +86,12 @@ public final class AssignmentReconciler {
         });
     }
 
-    /** Completes when somebody else may have them. */
+    /** Revokes partitions. Completes when another member may take them. */
     public CompletionStage<Void> revoke(Set<TopicPartition> partitions) {
         return revoke(() -> partitions);
     }
 
-    /** The same with all that are assigned by then. */
+    /** Revokes all partitions that are assigned when this change runs. */
     public CompletionStage<Void> revokeAll() {
         return revoke(assignment::ids);
     }
@@ -108,7 +108,7 @@ public final class AssignmentReconciler {
         });
     }
 
-    /** Somebody else may have all partitions already: they are gone at once, whatever the application is doing. */
+    /** Drops all partitions at once, without waiting for running callbacks. Other members may already own them. */
     public void loseAll() {
         losses++;
         Set<TopicPartition> gone = assignment.ids();
@@ -119,7 +119,7 @@ public final class AssignmentReconciler {
         enqueue(() -> invokeListener("lost", news, listener::lost));
     }
 
-    /** Completes when the application has finished with everything that it was told until now. */
+    /** Completes when all callbacks queued so far have finished. */
     public CompletionStage<Void> callbacksDone() {
         return last;
     }
@@ -128,7 +128,7 @@ public final class AssignmentReconciler {
         return partitions.stream().filter(id -> assignment.get(id) != null).collect(toUnmodifiableSet());
     }
 
-    /** It stays where it is, as long as the application may ask for that. */
+    /** Stops delivery, but keeps the position, which the callback may still read. */
     private void stop(AssignedPartition partition) {
         partition.hold(true);
         partition.discardFetched();
@@ -140,7 +140,7 @@ public final class AssignmentReconciler {
         return last;
     }
 
-    /** Never fails. */
+    /** Never fails. A callback's failure or timeout is logged. */
     private CompletionStage<Void> invokeListener(
             String what, Set<TopicPartition> partitions, Function<Set<TopicPartition>, Uni<Void>> callback) {
         CompletableFuture<Void> done = new CompletableFuture<>();

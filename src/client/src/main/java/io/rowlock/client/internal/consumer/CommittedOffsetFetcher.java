@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Asks a group's coordinator what is committed. Confined. */
+/** Fetches a group's committed offsets from its coordinator. Confined to the client's event loop. */
 final class CommittedOffsetFetcher {
 
     private final CoordinatorClient coordinator;
@@ -36,7 +36,7 @@ final class CommittedOffsetFetcher {
         this.tag = lane;
     }
 
-    /** Asks once. Partitions for which nothing is committed are missing in the answer. */
+    /** Makes one attempt. Partitions without a committed offset are left out of the result. */
     CompletionStage<Map<TopicPartition, OffsetAndMetadata>> fetch(Collection<TopicPartition> partitions) {
         Map<String, List<Integer>> byTopic = partitions.stream()
                 .collect(groupingBy(TopicPartition::topic, mapping(TopicPartition::partition, toList())));
@@ -47,7 +47,7 @@ final class CommittedOffsetFetcher {
                                 .setName(topic.getKey())
                                 .setPartitionIndexes(topic.getValue()))
                         .toList());
-        // An offset that belongs to an open transaction is waited for.
+        // Waits for offsets that are pending in an open transaction.
         OffsetFetchRequest request =
                 new OffsetFetchRequest().setGroups(List.of(group)).setRequireStable(true);
         return coordinator

@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The partitions that a consumer has. Confined but for {@link #ids} and {@link #paused}. */
+/**
+ * The partitions assigned to a consumer. Confined to the client's event loop, except for {@link #ids} and
+ * {@link #paused}.
+ */
 public final class ConsumerAssignment {
 
-    /** The one that got records last comes last, so that a broker that fills its answer in order gets to all. */
+    /** In fetch order. A broker fills its response in this order, so a partition that got records moves to the end. */
     private final Map<TopicPartition, AssignedPartition> partitions = new LinkedHashMap<>();
 
     private volatile Set<TopicPartition> ids = Set.of();
@@ -35,7 +38,7 @@ public final class ConsumerAssignment {
         return partitions.get(id);
     }
 
-    /** Those of them that are assigned. */
+    /** Returns those of the given partitions that are assigned. */
     List<AssignedPartition> get(Collection<TopicPartition> some) {
         return some.stream()
                 .filter(partitions::containsKey)
@@ -47,7 +50,7 @@ public final class ConsumerAssignment {
         return partitions.values();
     }
 
-    /** It got records. */
+    /** Moves a partition that got records to the end of the fetch order. */
     void moveToEnd(AssignedPartition partition) {
         if (partitions.remove(partition.id(), partition)) {
             partitions.put(partition.id(), partition);
@@ -59,14 +62,14 @@ public final class ConsumerAssignment {
         publishSnapshot();
     }
 
-    /** Of all records that are not delivered yet. */
+    /** Returns the wire size of the buffered records of all partitions. */
     long fetchedBytes() {
         return partitions.values().stream()
                 .mapToLong(AssignedPartition::fetchedBytes)
                 .sum();
     }
 
-    /** As far as they are known. */
+    /** Returns the positions that are known. */
     public Map<TopicPartition, Long> positions() {
         return partitions.values().stream()
                 .filter(partition -> partition.position() >= 0)
@@ -81,12 +84,12 @@ public final class ConsumerAssignment {
                 .collect(toUnmodifiableSet());
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public Set<TopicPartition> ids() {
         return ids;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public Set<TopicPartition> paused() {
         return paused;
     }

@@ -28,9 +28,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a consumer the records of its partitions. It looks over everything whenever something changed (a request of the subscriber,
- * an answer, metadata, the time), and does what can be done then. Confined but for {@link #call}, {@link #run} and {@link
- * #subscribe}.
+ * Drives a consumer: resolves positions, delivers records and starts fetches. It runs after every change: new demand, a
+ * response, new metadata or a timer.
+ *
+ * <p>Confined to the client's event loop, except for {@link #call}, {@link #run} and {@link #subscribe}.
  */
 public final class ConsumerLoop {
 
@@ -96,7 +97,7 @@ public final class ConsumerLoop {
                 new PositionResolver(assignment, lookup, offsets, responses, client, loop, this::wake, this::fail);
     }
 
-    /** The group does without a member that takes longer: it has to join again before that. */
+    /** Leaves time to rejoin before the rebalance timeout removes the member from the group. */
     private static Duration listenerTimeout(ConsumerConfig config) {
         GroupConfig group = config.group();
         return group == null
@@ -105,8 +106,8 @@ public final class ConsumerLoop {
     }
 
     /**
-     * Any thread. Has {@code task} run where everything belongs: at once if the subscriber asks while it gets a record, so that this
-     * counts before the next one comes.
+     * Runs a task on the event loop. Thread-safe. A call from the subscriber during delivery runs at once, so that it
+     * takes effect before the next record.
      */
     public void run(Runnable task) {
         if (Thread.currentThread() == delivering) {
@@ -116,17 +117,17 @@ public final class ConsumerLoop {
         }
     }
 
-    /** Any thread. What {@code question} gives, which is asked where everything belongs; comes there, too. */
+    /** Starts an operation on the event loop, where it also completes. Thread-safe. */
     public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> question) {
         return CompletableFuture.supplyAsync(question, loop.loop()).thenCompose(answer -> answer);
     }
 
-    /** Any thread. The partitions as they are now. */
+    /** Thread-safe. */
     public ConsumerAssignment assignment() {
         return assignment;
     }
 
-    /** Begins to read. Any thread, once. */
+    /** Starts consuming. Called once, on any thread. */
     public <T> void subscribe(Flow.Subscriber<? super T> subscriber, Function<RecordQueue, @Nullable T> next) {
         RecordSubscription<T> begun =
                 new RecordSubscription<>(subscriber, () -> next.apply(queue), () -> run(this::wake));
@@ -143,10 +144,7 @@ public final class ConsumerLoop {
         });
     }
 
-    /**
-     * Looks over everything once what is queued on the loop now is done: never while the subscriber gets a record, which would
-     * get the next one within that.
-     */
+    /** Schedules {@link #runOnce} behind the tasks queued on the loop. A direct call could re-enter the subscriber. */
     private void wake() {
         if (!runScheduled) {
             runScheduled = true;
@@ -214,7 +212,7 @@ public final class ConsumerLoop {
         responses.handleUnreadable(partition, why);
     }
 
-    /** No further attempt would help. */
+    /** Fails the stream and closes the consumer, after an error that a retry cannot fix. */
     private void fail(ClientException why) {
         if (delivery != null) {
             delivery.fail(why);
@@ -222,7 +220,7 @@ public final class ConsumerLoop {
         close(config.apiTimeout());
     }
 
-    /** Completes when all partitions are given up, after {@code limit} at the latest. */
+    /** Completes when all partitions are revoked, or after {@code limit}. */
     public CompletionStage<Void> close(Duration limit) {
         if (!closing) {
             closing = true;
@@ -230,7 +228,7 @@ public final class ConsumerLoop {
             ClientLoop.whenDone(membership.leave(), (nothing, failure) -> {
                 late.cancel();
                 finish();
-                // Also after the limit: heartbeats went on until now, and opened them again.
+                // Also needed after a timeout: heartbeats continued until now, and reopened the connections.
                 closeGroupConnections();
             });
         }

@@ -4,33 +4,35 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** How a consumer comes to its partitions. Confined. */
+/**
+ * The source of a consumer's partitions: a group protocol or a manual assignment. Confined to the client's event loop.
+ */
 public interface ConsumerMembership {
 
     /**
-     * As whom a consumer commits.
+     * The identity that a consumer sends with its commits.
      *
-     * @param generation of the group that it is a member of; -1 for none
+     * @param generation the group's generation; -1 if the consumer is not a member
      */
     record Identity(
             int generation, String memberId, @Nullable String instanceId) {
 
-        /** Of nobody who is a member. */
+        /** The identity of a consumer that is not a member. */
         public static final Identity NONE = new Identity(-1, "", null);
     }
 
-    /** Once. */
+    /** Starts acquiring partitions. Called once. */
     void start();
 
-    /** Gives up all partitions; completes when that is done. */
+    /** Revokes all partitions, and completes afterwards. */
     CompletionStage<Void> leave();
 
     Identity identity();
 
     /**
-     * A coordinator does not take {@code identity} for a member.
+     * Reports that the coordinator rejected a commit because of {@code identity}.
      *
-     * @return whether there will be another one, so that it is worth to try again
+     * @return whether the consumer will get a new identity, so that a retry can succeed
      */
     boolean onIdentityRejected(Identity identity, ErrorCode error);
 }

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the broker that coordinates a group, also when it is another one, and asks it. Confined. */
+/**
+ * Finds a group's coordinator, follows it when it moves, and sends requests to it. Confined to the client's event loop.
+ */
 public final class CoordinatorClient {
 
     private static final byte GROUP = 0;
@@ -27,9 +29,9 @@ public final class CoordinatorClient {
     private final String groupId;
     private final ClientConfig config;
     private final ClientMetadata cluster;
-    /** Null while nobody needs to know. */
+    /** Null until a request needs it. */
     private @Nullable CompletionStage<BrokerAddress> address;
-    /** Who said it. */
+    /** The broker that got the FindCoordinator request. */
     private @Nullable BrokerConnection source;
 
     public CoordinatorClient(String groupId, ClientConfig config, ClientMetadata cluster) {
@@ -42,7 +44,7 @@ public final class CoordinatorClient {
         return groupId;
     }
 
-    /** Asks once, as {@link BrokerConnection#send} does. */
+    /** Makes one attempt. See {@link BrokerConnection#send}. */
     public <R extends ApiMessage> CompletionStage<R> send(
             ClientApi api, ApiMessage request, Class<R> type, Duration limit, ConnectionTag lane) {
         CompletionStage<BrokerAddress> found = address;
@@ -53,14 +55,14 @@ public final class CoordinatorClient {
         CompletionStage<BrokerAddress> asked = found;
         return found.thenCompose(where -> cluster.connection(where, lane).send(api, request, type, limit))
                 .whenComplete((answer, failure) -> {
-                    // Whatever was wrong, the next one asks where the coordinator is.
+                    // After any failure, the next request looks up the coordinator again.
                     if (failure != null && address == asked) {
                         markCoordinatorUnknown();
                     }
                 });
     }
 
-    /** Another broker may know better. */
+    /** Makes the next lookup go to another broker, which may have more recent metadata. */
     private void markCoordinatorUnknown() {
         address = null;
         if (source != null) {
@@ -90,8 +92,8 @@ public final class CoordinatorClient {
     }
 
     /**
-     * What to fail with where the coordinator answers with an error. If that says that it is not the coordinator, the next request
-     * goes to whoever is by then. An error that the coordinator does not know itself may pass as well.
+     * Converts a coordinator's error into an exception. If the coordinator has moved, the next request looks it up
+     * again. {@code UNKNOWN_SERVER_ERROR} counts as retriable.
      */
     public ClientException toException(ErrorCode error) {
         if (error == ErrorCode.NOT_COORDINATOR || error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {

@@ -26,12 +26,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Decides what follows from what a leader answers for a partition: records, another start, another attempt, or the end. Confined. */
+/**
+ * Handles each partition of a Fetch response: buffers its records, resets its offset, retries, or fails the consumer.
+ * Confined to the client's event loop.
+ */
 final class FetchResponseHandler {
 
     private static final System.Logger LOG = System.getLogger(FetchResponseHandler.class.getName());
 
-    /** What is corrupt on its way or in one replica may come right. */
+    /** Corruption in transit or in a single replica may disappear on a retry. */
     private static final int ATTEMPTS_MAX = 10;
 
     private final OffsetReset reset;
@@ -44,9 +47,9 @@ final class FetchResponseHandler {
     private final Consumer<ClientException> onFatalError;
 
     /**
-     * @param received gets partitions that have new records
-     * @param wake run when something can be tried again
-     * @param end hears what no further attempt can mend
+     * @param received receives partitions that have new records
+     * @param wake runs when a retry is due
+     * @param end receives errors that a retry cannot fix
      */
     FetchResponseHandler(
             OffsetReset reset,
@@ -68,8 +71,8 @@ final class FetchResponseHandler {
     }
 
     /**
-     * @param topicId of the topic that was asked for
-     * @param data whose records are copied
+     * @param topicId the topic id in the request
+     * @param data its records are copied
      */
     void handlePartition(AssignedPartition partition, UUID topicId, PartitionData data, List<NodeEndpoint> endpoints) {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
@@ -123,12 +126,12 @@ final class FetchResponseHandler {
                 handleUnreadable(partition, corrupt);
             }
         } else {
-            // Of records nobody knows yet whether they can be read.
+            // With records, the failure count is reset only after they are decoded.
             partition.resetFailures();
         }
     }
 
-    /** What was fetched cannot be read. */
+    /** Handles fetched records that cannot be decoded. */
     void handleUnreadable(AssignedPartition partition, ClientException why) {
         if (why instanceof CorruptRecordException && partition.failures() < ATTEMPTS_MAX) {
             LOG.log(System.Logger.Level.WARNING, "Fetching again: {0}", why.getMessage());
@@ -139,7 +142,7 @@ final class FetchResponseHandler {
         }
     }
 
-    /** A leader was elected that did not have all of what was read here (KIP-320). */
+    /** Handles a new leader that lacks records which this consumer has read (KIP-320). */
     private void handleTruncation(AssignedPartition partition, EpochEndOffset parting) {
         long offset = Math.min(parting.endOffset(), partition.position());
         String what = "from offset " + offset + " on, the log does not hold what was read of it: it was truncated";
@@ -155,12 +158,12 @@ final class FetchResponseHandler {
         if (partition.position() == partition.fetchPosition().offset()) {
             resetOffset(partition, "offset " + partition.position() + " is not in the log");
         } else {
-            // The records before it come first.
+            // Deliver the buffered records first.
             retry(partition, false);
         }
     }
 
-    /** Begins where the configuration says, for lack of an offset. */
+    /** Applies {@code auto.offset.reset}. */
     void resetOffset(AssignedPartition partition, String why) {
         StartOffset start = reset.start();
         if (start == null) {
@@ -173,8 +176,8 @@ final class FetchResponseHandler {
     }
 
     /**
-     * Looks for partitions whose topics seem to have been made anew. What was fetched of them is dropped, so that their leaders are
-     * asked, who know.
+     * Discards the buffered records of topics whose id has changed in the metadata. The next fetch then confirms with
+     * the leader whether the topic was re-created.
      */
     void checkTopicIds() {
         for (AssignedPartition partition : assignment.all()) {
@@ -187,8 +190,8 @@ final class FetchResponseHandler {
     }
 
     /**
-     * The topic was deleted and made anew, so that offsets of before say nothing any more. All that it has now is new here, wherever
-     * one would begin otherwise. Only its leader is believed: another broker may be out of date and tell of the former topic.
+     * Restarts a re-created topic at its first offset, whatever the reset policy, because all its records are new. Only
+     * the leader's response triggers this: another broker may still describe the old topic.
      */
     private void handleRecreatedTopic(AssignedPartition partition) {
         String what = "its topic was made anew";
@@ -200,7 +203,7 @@ final class FetchResponseHandler {
         partition.reset(StartOffset.earliest());
     }
 
-    /** Returns whether the broker told where the leader is, which nobody knew here (KIP-951). */
+    /** Returns whether the response named a new leader (KIP-951). */
     private boolean applyLeaderHint(AssignedPartition partition, PartitionData data, List<NodeEndpoint> endpoints) {
         Leader leader =
                 new Leader(data.currentLeader().leaderId(), data.currentLeader().leaderEpoch());
@@ -212,12 +215,12 @@ final class FetchResponseHandler {
         return cluster.applyLeaderHint(partition.id().topic(), partition.id().partition(), leader, address);
     }
 
-    /** @param known whether it is known who is to be asked */
+    /** @param known whether the new leader is known */
     private void retry(AssignedPartition partition, boolean known) {
         if (!known) {
             cluster.refresh();
         }
-        // Once at once: a second refusal means that this broker is not the leader yet.
+        // Only the first retry is immediate. A second rejection means that the hinted broker is not the leader yet.
         Duration pause = known && partition.failures() == 0
                 ? Duration.ZERO
                 : backoff.pause(partition.failures() + 1, loop.random());
@@ -225,7 +228,7 @@ final class FetchResponseHandler {
         loop.schedule(pause, wake);
     }
 
-    /** No partition can be read. */
+    /** Fails the consumer. */
     void fail(ClientException why) {
         onFatalError.accept(why);
     }

@@ -17,15 +17,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one broker knows of a consumer's partitions there, so that only changes have to be named (KIP-227). At most one request is
- * under way. Confined.
+ * Tracks a fetch session with one broker, so that requests list only the partitions that changed (KIP-227). At most one
+ * request is in flight. Confined to the client's event loop.
  */
 final class FetchSessionHandler {
 
     /**
-     * What is asked for.
+     * The fetch parameters of one partition.
      *
-     * @param leaderEpoch of the leader that is meant
+     * @param leaderEpoch the expected leader epoch
      */
     record RequestedPartition(UUID topicId, int leaderEpoch, LogPosition from) {}
 
@@ -41,7 +41,10 @@ final class FetchSessionHandler {
         this.partitionMaxBytes = partitionMaxBytes;
     }
 
-    /** A request for exactly these partitions; whoever calls this sends it. How long to wait and for how much is for the caller to add. */
+    /**
+     * Builds the next request, for exactly these partitions. The caller sets the wait time and sizes, and must send the
+     * request.
+     */
     FetchRequest buildRequest(Map<TopicPartition, RequestedPartition> wanted) {
         Map<UUID, ForgottenTopic> forgotten = new HashMap<>();
         if (epoch == INITIAL_EPOCH) {
@@ -91,7 +94,7 @@ final class FetchSessionHandler {
                 .add(partition.partition());
     }
 
-    /** Takes what an answer says of the session; after an error of any kind the next request begins a new one. */
+    /** Advances the session. After any error, the next request starts a new session. */
     void handleResponse(FetchResponse answer) {
         ErrorCode error = ErrorCode.forCode(answer.errorCode());
         if (error != ErrorCode.NONE) {
@@ -99,7 +102,7 @@ final class FetchSessionHandler {
             id = error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND ? 0 : id;
         } else if (epoch == INITIAL_EPOCH) {
             id = answer.sessionId();
-            // A broker without room for sessions gives the id 0: it has to be told everything again.
+            // A broker with a full session cache returns id 0, and needs a full request every time.
             epoch = id == 0 ? INITIAL_EPOCH : 1;
         } else if (answer.sessionId() != id) {
             reset();
@@ -108,18 +111,18 @@ final class FetchSessionHandler {
         }
     }
 
-    /** Nobody knows what the broker knows. */
+    /** Makes the next request start a new session, because the broker's state is unknown. */
     void reset() {
         epoch = INITIAL_EPOCH;
     }
 
-    /** What was asked of a partition last; null if nothing. */
+    /** Returns the last fetch parameters of a partition, or null if it is not in the session. */
     @Nullable
     RequestedPartition lastRequested(TopicPartition partition) {
         return sessionPartitions.get(partition);
     }
 
-    /** The name of a topic in an answer; null if nobody asked for it. */
+    /** Returns the name for a topic id in a response, or null if the topic was not requested. */
     @Nullable
     String topicName(UUID topicId) {
         return names.get(topicId);

@@ -18,20 +18,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one answer brought of a partition, which is read piece by piece, as it is needed. It has a copy of the batches: the frame
- * that they came in is shared with other partitions, and would live as long as the slowest. Used by one thread at a time.
+ * One partition's record batches from a Fetch response, decoded in chunks on demand.
+ *
+ * <p>The batches are copied, because the response frame is shared and would live as long as its slowest partition. Not
+ * thread-safe.
  */
 final class FetchedRecords {
 
-    /** Of one piece, roughly: worth a turn on another thread, and little to hold. */
+    /** The approximate size of a chunk: large enough to justify a worker thread, and small enough to keep in memory. */
     private static final int CHUNK_BYTES = 256 * 1024;
 
-    /** Of a batch when it is open: no producer makes any that is nearly so large. */
+    /** The limit on a decompressed batch, far above what producers create. */
     private static final long BATCH_BYTES_MAX = 1L << 30;
 
     /**
-     * @param records those that the application is to see; there may be none
-     * @param next what follows them
+     * @param records the records for the application; may be empty
+     * @param next the position after them
      */
     record Chunk(List<IncomingRecord> records, LogPosition next) {}
 
@@ -43,9 +45,9 @@ final class FetchedRecords {
     private LogPosition next;
 
     /**
-     * @param from the position that was asked for; the first batch may begin before it
-     * @param received left alone; a batch that is cut off at its end is none
-     * @throws CorruptRecordException if the first is no batch
+     * @param from the fetch position; the first batch may start before it
+     * @param received is not modified; a partial batch at its end is ignored
+     * @throws CorruptRecordException if the first batch has an invalid header
      */
     FetchedRecords(TopicPartition partition, LogPosition from, ByteBuf received, AbortedTransactionFilter aborted) {
         this.partition = partition;
@@ -58,7 +60,7 @@ final class FetchedRecords {
             RecordBatch batch = new RecordBatch(received, index);
             if (batch.magic() != RecordBatch.MAGIC || batch.sizeInBytes() < RecordBatch.HEADER_BYTES) {
                 if (index > received.readerIndex()) {
-                    // What is before it can be read; it comes first in the next answer.
+                    // Keep the valid batches. This one will be the first in the next response.
                     break;
                 }
                 throw new CorruptRecordException(
@@ -79,25 +81,25 @@ final class FetchedRecords {
         this.end = last;
     }
 
-    /** What follows all of this. */
+    /** Returns the position after the last batch. */
     LogPosition end() {
         return end;
     }
 
-    /** What is still to be read. */
+    /** Returns the size of the batches that are not yet decoded. */
     int bytes() {
         return batches.readableBytes();
     }
 
-    /** Whether reading takes a processor for too long for an event loop. */
+    /** Returns whether decoding needs decompression, which is too slow for an event loop. */
     boolean isCompressed() {
         return compressed;
     }
 
     /**
-     * Reads on, up to what cannot be read. Any thread.
+     * Decodes the next chunk, and stops before a corrupt batch. May run on any thread.
      *
-     * @throws CorruptRecordException if that comes next
+     * @throws CorruptRecordException if the next batch is corrupt
      */
     Chunk read() {
         List<IncomingRecord> records = new ArrayList<>();
@@ -121,7 +123,7 @@ final class FetchedRecords {
         return new Chunk(records, next);
     }
 
-    /** Returns how many bytes of keys and values there were. */
+    /** Returns the total size of the decoded keys and values. */
     private int read(RecordBatch batch, List<IncomingRecord> into) {
         if (!batch.hasValidCrc()) {
             throw new CorruptRecordException(partition, next.offset(), "the checksum is not that of the records");

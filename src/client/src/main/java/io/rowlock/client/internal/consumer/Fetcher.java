@@ -31,13 +31,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks leaders for the records of the assigned partitions, with one request to each leader at a time. A leader of whose partitions
- * one has enough here is not asked: it would answer with nothing for the others after a while, and hold up the next request.
- * Confined.
+ * Fetches the records of the assigned partitions, with one request in flight per leader.
+ *
+ * <p>A leader is skipped while one of its partitions has enough buffered records. A request for only its other
+ * partitions could wait at the broker and delay the next fetch. Confined to the client's event loop.
  */
 final class Fetcher {
 
-    /** One leader. */
+    /** The fetch state of one leader. */
     private static final class LeaderState {
         final FetchSessionHandler session;
         boolean requestInFlight;
@@ -66,7 +67,7 @@ final class Fetcher {
     private final ConnectionTag tag = new ConnectionTag();
     private final Map<Integer, LeaderState> targets = new HashMap<>();
 
-    /** @param wake run when it is time to {@link #fetch} again */
+    /** @param wake runs when {@link #fetch} should be called again */
     Fetcher(
             ConsumerConfig config,
             ClientConfig client,
@@ -86,12 +87,12 @@ final class Fetcher {
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
     }
 
-    /** Asks every leader that can be asked now. */
+    /** Sends a request to every leader that is ready for one. */
     void fetch() {
-        // One half for what is here, and one for what is asked for.
+        // Half of the buffer is for fetched records, and half for requests in flight.
         long half = config.bufferBytes() / 2;
         if (assignment.fetchedBytes() >= half) {
-            // Paused partitions would keep their records for as long as they like.
+            // Paused partitions could hold their records indefinitely.
             assignment.all().stream().filter(AssignedPartition::isPaused).forEach(AssignedPartition::discardFetched);
         }
         if (assignment.fetchedBytes() >= half) {
@@ -162,7 +163,7 @@ final class Fetcher {
             } finally {
                 ReceivedRecords.release(answer);
             }
-            // A session that a broker has forgotten is begun anew at once.
+            // A session that the broker has evicted is re-created without backoff.
             target.failures = refused ? target.failures + 1 : 0;
             backOff(target, Math.max(0, target.failures - 1));
             delay(target, Duration.ofMillis(answer.throttleTimeMs()));
@@ -176,7 +177,7 @@ final class Fetcher {
             TopicPartition id = new TopicPartition(String.valueOf(name), data.partitionIndex());
             AssignedPartition partition = assignment.get(id);
             RequestedPartition asked = session.lastRequested(id);
-            // Whatever was asked before the application went elsewhere is of no use.
+            // Ignore data that was requested before a seek.
             if (partition != null && asked != null && asked.from().equals(partition.fetchPosition())) {
                 responses.handlePartition(partition, asked.topicId(), data, answer.nodeEndpoints());
             }

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a consumer commits for its group, and reads of that. Confined.
+ * Commits and fetches the offsets of a consumer's group. Confined to the client's event loop.
  *
- * @param timeout for an answer to the application, retries included
+ * @param timeout the timeout of an operation, including retries
  * @param commitsResets see {@link ConsumerConfig#commitsResets}
  */
 record GroupOffsets(
@@ -28,8 +28,8 @@ record GroupOffsets(
     private static final System.Logger LOG = System.getLogger(GroupOffsets.class.getName());
 
     /**
-     * Keeps where a partition begins for lack of a committed offset, if that is wanted. Never fails: a group that takes no commits is no
-     * reason to read nothing.
+     * Commits the offset that a reset chose, if {@code commitsResets} is set. Never fails, because a rejected commit
+     * must not stop consumption.
      */
     CompletionStage<Void> commitResetOffset(TopicPartition partition, LogPosition where) {
         if (!commitsResets) {
@@ -50,7 +50,7 @@ record GroupOffsets(
         return commits.commit(offsets);
     }
 
-    /** As {@link CommittedOffsetFetcher#fetch}, until there is an answer. */
+    /** Like {@link CommittedOffsetFetcher#fetch}, with retries. */
     CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
         return retries.retryWithin(timeout, "reading committed offsets", () -> committed.fetch(partitions));
     }

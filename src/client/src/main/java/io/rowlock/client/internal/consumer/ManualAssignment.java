@@ -7,7 +7,7 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** The application says which partitions it reads. */
+/** A fixed set of partitions that the application chose, like Kafka's {@code assign()}. */
 record ManualAssignment(
         Map<TopicPartition, StartOffset> starts, ClientMetadata cluster, AssignmentReconciler reconciler)
         implements ConsumerMembership {
@@ -29,7 +29,7 @@ record ManualAssignment(
         return Identity.NONE;
     }
 
-    /** The group has members, who commit for themselves. */
+    /** A retry is pointless: the group has active members, and only they can commit. */
     @Override
     public boolean onIdentityRejected(Identity identity, ErrorCode error) {
         return false;

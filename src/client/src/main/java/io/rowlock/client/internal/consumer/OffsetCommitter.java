@@ -33,15 +33,18 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits offsets. One request is under way at a time, and what comes meanwhile goes with the next one: so nothing that is tried again
- * can undo a later commit. Confined.
+ * Commits offsets. One request is in flight at a time, and the commits that arrive meanwhile are merged into the next
+ * one. A retry therefore never overwrites a later commit. Confined to the client's event loop.
  */
 final class OffsetCommitter {
 
-    /** What one call asked for. */
+    /** One call of {@link #commit}. */
     private static final class Commit {
         final Map<TopicPartition, OffsetAndMetadata> offsets;
-        /** The partitions as they were then: those that were lost since must not be committed, also if they came back. */
+        /**
+         * The partitions at the time of the call. A partition lost since then must not be committed, even if it was
+         * reassigned.
+         */
         final List<AssignedPartition> owners;
 
         final CompletableFuture<Void> result = new CompletableFuture<>();
@@ -65,7 +68,7 @@ final class OffsetCommitter {
     private int failures;
     private String lastReason = "no answer has come yet";
 
-    /** @param limit for a commit, retries included */
+    /** @param limit the timeout of a commit, including retries */
     OffsetCommitter(
             CoordinatorClient coordinator,
             ConsumerMembership membership,
@@ -84,7 +87,7 @@ final class OffsetCommitter {
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
     }
 
-    /** Completes when the coordinator has them. */
+    /** Completes when the coordinator has stored the offsets. */
     CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         Set<TopicPartition> foreign = offsets.keySet().stream()
                 .filter(id -> assignment.get(id) == null)
@@ -122,7 +125,7 @@ final class OffsetCommitter {
         if (requestInFlight) {
             return;
         }
-        // From here on whoever hears of an outcome may commit again.
+        // Set first, because a callback of a failed commit may commit again.
         requestInFlight = true;
         List.copyOf(waiting).forEach(this::failIfLost);
         if (waiting.isEmpty()) {
@@ -215,7 +218,7 @@ final class OffsetCommitter {
         }
     }
 
-    /** Null if all of it is committed. */
+    /** Returns null if all offsets of the commit were stored. */
     private @Nullable ClientException failure(Commit commit, Map<TopicPartition, ErrorCode> errors, Identity identity) {
         for (TopicPartition id : commit.offsets.keySet()) {
             ErrorCode error = errors.get(id);

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out at which offsets the assigned partitions begin. Confined. */
+/** Resolves the start of each assigned partition to an offset. Confined to the client's event loop. */
 final class PositionResolver {
 
     private final ConsumerAssignment assignment;
@@ -30,9 +30,9 @@ final class PositionResolver {
     private final Consumer<ClientException> onFatalError;
 
     /**
-     * @param group null without one
-     * @param wake run when there are positions, or it is time to look again
-     * @param end hears what no further attempt can mend
+     * @param group null if the consumer has no group
+     * @param wake runs when positions are resolved, or a retry is due
+     * @param end receives errors that a retry cannot fix
      */
     PositionResolver(
             ConsumerAssignment assignment,
@@ -53,7 +53,7 @@ final class PositionResolver {
         this.onFatalError = end;
     }
 
-    /** Looks for all that are not known and not looked for already. */
+    /** Starts a lookup for each partition that has neither a position nor a lookup in flight. */
     void resolve() {
         long now = loop.now();
         Map<AssignedPartition, StartOffset> byTime = new HashMap<>();
@@ -115,7 +115,7 @@ final class PositionResolver {
                 });
     }
 
-    /** What follows from an answer for one partition. */
+    /** Handles a lookup's result for one partition. */
     private interface LookupHandler<T> {
         void accept(AssignedPartition partition, StartOffset start, Map<TopicPartition, T> answer);
     }
@@ -130,7 +130,7 @@ final class PositionResolver {
                 onFatalError.accept(refusal);
                 return;
             }
-            // The application may have gone elsewhere meanwhile.
+            // The application may have called seek in the meantime.
             starts.forEach((partition, start) -> {
                 if (partition.hasPendingStart(start) && answer != null) {
                     found.accept(partition, start, answer);

@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that were fetched and not delivered yet: in order within each partition, the partitions in turns. Batches are only
- * opened when their records are asked for. Confined.
+ * Yields the fetched records, in order within each partition and round-robin across partitions. Batches are decoded
+ * only on demand. Confined to the client's event loop.
  */
 public final class RecordQueue {
 
@@ -26,8 +26,8 @@ public final class RecordQueue {
     private @Nullable AssignedPartition current;
 
     /**
-     * @param wake run when there may be records that were not there when they were asked for
-     * @param unreadable gets partitions whose records cannot be read, and why
+     * @param wake runs when records become available after an empty poll
+     * @param unreadable receives partitions whose records cannot be decoded, with the cause
      */
     RecordQueue(ClientLoop loop, Runnable wake, BiConsumer<AssignedPartition, ClientException> unreadable) {
         this.loop = loop;
@@ -35,12 +35,12 @@ public final class RecordQueue {
         this.onUnreadable = unreadable;
     }
 
-    /** It may have records. */
+    /** Adds a partition that may have records. */
     void add(AssignedPartition partition) {
         readyPartitions.add(partition);
     }
 
-    /** It is not assigned any more. */
+    /** Removes a partition that is no longer assigned. */
     void remove(AssignedPartition partition) {
         readyPartitions.remove(partition);
         if (current == partition) {
@@ -48,7 +48,7 @@ public final class RecordQueue {
         }
     }
 
-    /** Null if there is none now. */
+    /** Returns the next record, or null if none is available. */
     public @Nullable IncomingRecord poll() {
         while (true) {
             AssignedPartition partition = current;
@@ -69,7 +69,7 @@ public final class RecordQueue {
         }
     }
 
-    /** At least one; null if there is none now. */
+    /** Returns 1 to {@code max} records, or null if none is available. */
     public @Nullable List<IncomingRecord> poll(int max) {
         List<IncomingRecord> records = new ArrayList<>();
         for (IncomingRecord next = poll(); next != null; next = poll()) {
@@ -81,7 +81,7 @@ public final class RecordQueue {
         return records.isEmpty() ? null : records;
     }
 
-    /** Whoever makes a partition active again adds it. */
+    /** Skips an inactive partition. The code that reactivates it must call {@link #add}. */
     private void decodeNext(AssignedPartition partition) {
         FetchedRecords fetched = partition.isActive() ? partition.startDecoding() : null;
         if (fetched == null) {

@@ -4,15 +4,18 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Hands a subscriber what it asked for. Confined but for the methods of {@link Flow.Subscription}. */
+/**
+ * Delivers items to a subscriber according to its demand. Confined to the client's event loop, except for the methods
+ * of {@link Flow.Subscription}.
+ */
 final class RecordSubscription<T> implements Flow.Subscription {
 
-    /** Others have their turn on the loop after so many. */
+    /** Yields the event loop to other tasks after this many items. */
     private static final int ITEMS_PER_RUN_MAX = 1_000;
 
-    /** Where items come from. */
+    /** Supplies the items. */
     interface Source<T> {
-        /** Null if there is none now. */
+        /** Returns null if no item is available. */
         @Nullable
         T next();
     }
@@ -24,7 +27,7 @@ final class RecordSubscription<T> implements Flow.Subscription {
     private volatile boolean done;
     private @Nullable IllegalArgumentException badRequest;
 
-    /** @param wake any thread; has somebody call {@link #deliver} */
+    /** @param wake schedules a call of {@link #deliver}; may run on any thread */
     RecordSubscription(Flow.Subscriber<? super T> subscriber, Source<T> source, Runnable wake) {
         this.subscriber = subscriber;
         this.source = source;
@@ -50,12 +53,11 @@ final class RecordSubscription<T> implements Flow.Subscription {
         done = true;
     }
 
-    /** Whether the subscriber waits for something. */
     boolean hasDemand() {
         return !done && requested.get() > 0;
     }
 
-    /** Returns whether there may be more to deliver at once. */
+    /** Delivers available items. Returns whether more may be available right away. */
     boolean deliver() {
         if (badRequest != null) {
             fail(badRequest);
@@ -73,7 +75,6 @@ final class RecordSubscription<T> implements Flow.Subscription {
         return true;
     }
 
-    /** There will be no more. */
     void complete() {
         if (!done) {
             done = true;

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where the brokers of a cluster are, and which of them is asked what any of them may answer. Confined. */
+/**
+ * Holds the addresses of a cluster's brokers, and picks a broker for requests that any broker can serve. Confined to
+ * the client's event loop.
+ */
 final class BrokerDirectory {
 
     private final ClientConfig config;
@@ -26,7 +29,7 @@ final class BrokerDirectory {
         this.connections = connections;
     }
 
-    /** These are all that there are; closes the connections to others. */
+    /** Replaces the known brokers, and closes the connections to those that have left. */
     void replaceAll(Map<Integer, BrokerAddress> all) {
         known.clear();
         known.putAll(all);
@@ -35,7 +38,7 @@ final class BrokerDirectory {
         connections.retainOnly(alive);
     }
 
-    /** There is one more, or it is elsewhere. */
+    /** Adds a broker, or updates its address. */
     void add(int id, BrokerAddress address) {
         known.put(id, address);
     }
@@ -44,14 +47,14 @@ final class BrokerDirectory {
         return known.containsKey(id);
     }
 
-    /** Null for one that is not known (any more). */
+    /** Returns null if the broker is unknown. */
     @Nullable
     BrokerConnection get(int id, ConnectionTag lane) {
         BrokerAddress address = known.get(id);
         return address == null ? null : connections.get(address, lane);
     }
 
-    /** Any of them, a reachable one if possible; the same one until it is to be {@linkplain #avoid avoided}. */
+    /** Picks a broker, preferring reachable ones. Returns the same broker until it is {@linkplain #avoid avoided}. */
     BrokerConnection any() {
         List<BrokerConnection> candidates = all();
         List<BrokerConnection> reachable =
@@ -69,9 +72,11 @@ final class BrokerDirectory {
     }
 
     /**
-     * Has another one asked next, if there is one. A broker may answer and yet be of no use, as one that is cut off from where the
-     * cluster keeps its metadata. However many requests it failed together, they count once. Those that could not be reached have
-     * their turn only once they can: waiting for them would hold up whoever asks.
+     * Makes {@link #any} move on to another broker, if there is one.
+     *
+     * <p>A broker may respond and still be useless, for example when it is cut off from the metadata store. Several
+     * requests that fail together move the choice only once. Unreachable brokers are probed in the background, so that
+     * callers do not wait for them.
      */
     void avoid(BrokerConnection useless) {
         if (any() == useless) {

@@ -32,20 +32,22 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client knows of brokers, topics and leaders. It is asked for when somebody needs a topic that is not known or found
- * it to be out of date, and now and then; at most one question is under way. Another broker is asked after a failure, and when what
- * one said was of no use. Confined.
+ * Caches the metadata of brokers, topics and partition leaders.
+ *
+ * <p>The cache is refreshed when a caller needs an unknown topic, when a caller finds it stale, and periodically. At
+ * most one refresh is in flight. After a failure or a useless response, the next refresh goes to another broker.
+ * Confined to the client's event loop.
  */
 public final class ClientMetadata {
 
     private static final System.Logger LOG = System.getLogger(ClientMetadata.class.getName());
 
-    /** Nobody asks before somebody wants a topic. */
+    /** Delays the first refresh until a caller needs metadata. */
     private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
     /**
-     * How long a topic is asked for that nobody looks up any more, beyond the time between two answers, after which its users do. As
-     * with Kafka's clients; asking for ever would create a deleted topic again.
+     * How long an unused topic stays in Metadata requests, on top of the refresh interval. Kafka's clients have the
+     * same limit. Requesting a topic forever would re-create it after its deletion.
      */
     private static final Duration TOPIC_IDLE_MAX = Duration.ofMinutes(5);
 
@@ -58,26 +60,26 @@ public final class ClientMetadata {
     private final Backoff backoff;
     private final Map<String, TopicLeaders> topics = new HashMap<>();
     private final Map<String, ErrorCode> errors = new HashMap<>();
-    /** When each was looked up last. */
+    /** The time of each topic's last lookup. */
     private final Map<String, Long> lastUsedNanos = new HashMap<>();
-    /** Those of them that brokers are to create, if they do that for anybody. */
+    /** The topics that are requested with auto-creation allowed. */
     private final Set<String> toCreate = new HashSet<>();
 
     private final List<Runnable> listeners = new ArrayList<>();
     private int failures;
     private boolean requestInFlight;
-    /** Who was asked last. */
+    /** The broker that got the last request. */
     private @Nullable BrokerConnection lastBroker;
-    /** Whether what it said is of no use, as far as anybody could find out. */
+    /** Whether the last response was missing, incomplete or stale. */
     private boolean lastResponseSuspect;
 
-    /** Whether there is a topic that the question under way does not name. */
+    /** Whether a topic is needed that the request in flight does not name. */
     private boolean hasNewTopic;
 
     private @Nullable Throwable lastFailure;
     private Scheduler.Timer next = () -> false;
     private long nextAtNanos;
-    /** So that no two questions for the same follow each other at once. */
+    /** The earliest time of the next refresh for the same topics. */
     private long notBeforeNanos;
 
     private boolean closed;
@@ -90,11 +92,11 @@ public final class ClientMetadata {
         this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
         this.notBeforeNanos = loop.now();
         this.nextAtNanos = loop.now() + NEVER_NANOS;
-        // Who sends nothing at the moment is to be ready nevertheless once a broker is back.
+        // Reconnects an idle client as soon as a broker is back.
         connections.onDisconnect(() -> refreshAt(notBeforeNanos));
     }
 
-    /** Has {@code listener} run after every answer and every hint. */
+    /** Adds a listener that runs after every refresh, and on close. */
     public void addListener(Runnable listener) {
         listeners.add(listener);
     }
@@ -103,7 +105,10 @@ public final class ClientMetadata {
         listeners.remove(listener);
     }
 
-    /** Null while it is not known; then it is asked for, and the listeners hear of it. */
+    /**
+     * Returns a topic, or null while it is unknown. An unknown topic is requested, and the listeners run after the
+     * response.
+     */
     public @Nullable TopicLeaders topic(String name) {
         if (lastUsedNanos.put(name, loop.now()) == null) {
             hasNewTopic = true;
@@ -112,33 +117,35 @@ public final class ClientMetadata {
         return topics.get(name);
     }
 
-    /** Has it created when it is asked for, where brokers do that. */
+    /** Allows auto-creation when the topic is requested. */
     public void createIfMissing(String topic) {
         toCreate.add(topic);
     }
 
-    /** Asks no more for a topic, until somebody wants it again. */
+    /** Stops requesting a topic until its next lookup. */
     public void forget(String topic) {
         lastUsedNanos.remove(topic);
         toCreate.remove(topic);
     }
 
-    /** Whether the cluster has said what there is to know of a topic, or that there is none; otherwise it is asked for. */
+    /**
+     * Returns whether the cluster has described the topic or returned an error for it. Otherwise requests the topic.
+     */
     public boolean isResolved(String topic) {
         return topic(topic) != null || error(topic) != null;
     }
 
-    /** Why a topic is not known, as the cluster said; null if it said nothing. */
+    /** Returns the topic's error in the last response, or null if it had none. */
     public @Nullable ErrorCode error(String topic) {
         return errors.get(topic);
     }
 
-    /** Why no broker could be asked the last time; null if one answered. */
+    /** Returns the failure of the last refresh, or null if a broker responded. */
     public @Nullable Throwable lastFailure() {
         return lastFailure;
     }
 
-    /** {@link Leader#NO_LEADER} while it is not known. */
+    /** Returns a partition's leader. Its id is {@link Leader#NO_LEADER} while it is unknown. */
     public Leader leader(TopicPartition partition) {
         TopicLeaders topic = topic(partition.topic());
         return topic == null || partition.partition() >= topic.partitions().size()
@@ -146,7 +153,7 @@ public final class ClientMetadata {
                 : topic.partitions().get(partition.partition());
     }
 
-    /** Null for a node that is not in the cluster (any more). */
+    /** Returns null if the broker is not in the cluster. */
     public @Nullable BrokerConnection node(int id) {
         return node(id, ConnectionTag.SHARED);
     }
@@ -155,33 +162,33 @@ public final class ClientMetadata {
         return brokers.get(id, lane);
     }
 
-    /** Where a broker said that there is one. */
+    /** Returns the connection to an address from a broker's response. */
     public BrokerConnection connection(BrokerAddress address, ConnectionTag lane) {
         return connections.get(address, lane);
     }
 
-    /** Closes the connections of a lane that nobody uses any more. */
+    /** Closes the connections with this tag. */
     public void close(ConnectionTag lane) {
         connections.close(lane);
     }
 
-    /** As {@link BrokerDirectory#any} does. */
+    /** See {@link BrokerDirectory#any}. */
     public BrokerConnection anyNode() {
         return brokers.any();
     }
 
-    /** As {@link BrokerDirectory#avoid} does. */
+    /** See {@link BrokerDirectory#avoid}. */
     public void avoid(BrokerConnection useless) {
         brokers.avoid(useless);
     }
 
-    /** Asks anew, because what is known turned out to be wrong. */
+    /** Schedules a refresh, because the cached metadata is stale. */
     public void refresh() {
         lastResponseSuspect = true;
         refreshAt(notBeforeNanos);
     }
 
-    /** Asks then, unless that is to happen sooner anyway. */
+    /** Schedules a refresh at the given time, unless one is due sooner. */
     private void refreshAt(long nanos) {
         if (!requestInFlight && !closed && nanos - nextAtNanos < 0) {
             schedule(Duration.ofNanos(nanos - loop.now()));
@@ -194,7 +201,7 @@ public final class ClientMetadata {
         next = loop.schedule(delay, this::requestMetadata);
     }
 
-    /** After an answer, or none. */
+    /** Schedules the refresh that follows a response or a failure. */
     private void scheduleNext(Duration delay) {
         Duration pause = backoff.pause(Math.max(1, failures), loop.random());
         notBeforeNanos = loop.now() + pause.toNanos();
@@ -261,7 +268,7 @@ public final class ClientMetadata {
                 .thenApply(ClientMetadata::validate);
     }
 
-    /** Partitions count from 0 on without gaps, or nothing of the answer can be believed. */
+    /** Rejects the whole response unless each topic's partitions are numbered from 0 without gaps. */
     private static MetadataResponse validate(MetadataResponse answer) {
         for (MetadataResponseTopic topic : answer.topics()) {
             int count = topic.partitions().size();
@@ -294,7 +301,7 @@ public final class ClientMetadata {
         for (MetadataResponseTopic topic : answer.topics()) {
             complete &= update(topic);
         }
-        // Others may know more.
+        // Another broker may have more recent metadata.
         lastResponseSuspect |= !complete;
         failures = complete ? 0 : failures + 1;
         scheduleNext(hasNewTopic ? Duration.ZERO : config.metadataAgeMax());
@@ -304,7 +311,7 @@ public final class ClientMetadata {
         return new BrokerAddress(node.host(), node.port());
     }
 
-    /** Returns whether it has all that can be wanted to know. */
+    /** Returns whether the topic's metadata is complete, so that it needs no retry. */
     private boolean update(MetadataResponseTopic answer) {
         String name = String.valueOf(answer.name());
         ErrorCode error = ErrorCode.forCode(answer.errorCode());
@@ -327,10 +334,10 @@ public final class ClientMetadata {
     }
 
     /**
-     * Takes in what a broker said that is not the leader any more (KIP-951). Returns whether that was news, so that nobody has to
-     * be asked.
+     * Applies the leader hint from a former leader's response (KIP-951).
      *
-     * @param address of the new leader; null if the broker did not tell, and it is known already
+     * @param address the new leader's address; null if the response did not include it
+     * @return whether the hint was newer than the cache, which makes a refresh unnecessary
      */
     public boolean applyLeaderHint(String topic, int partition, Leader leader, @Nullable BrokerAddress address) {
         TopicLeaders known = topics.get(topic);
@@ -351,7 +358,7 @@ public final class ClientMetadata {
         return closed;
     }
 
-    /** Tells the listeners, too. */
+    /** Stops refreshing, and runs the listeners. */
     public void close() {
         closed = true;
         next.cancel();

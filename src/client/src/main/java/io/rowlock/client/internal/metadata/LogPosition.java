@@ -1,11 +1,11 @@
 package io.rowlock.client.internal.metadata;
 
 /**
- * A place in a partition's log.
+ * A position in a partition's log.
  *
- * @param offset of the next record
- * @param lastEpoch the leader epoch of the record before it, by which a broker knows whether it has the same (KIP-320); {@link
- *     #NO_EPOCH} if it is not known
+ * @param offset the offset of the next record
+ * @param lastEpoch the leader epoch of the previous record, which lets a broker detect truncation (KIP-320);
+ *     {@link #NO_EPOCH} if it is unknown
  */
 public record LogPosition(long offset, int lastEpoch) {
 

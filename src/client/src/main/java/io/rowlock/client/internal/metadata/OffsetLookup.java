@@ -25,23 +25,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Asks leaders which offset belongs to a time. Confined. */
+/** Looks up offsets by timestamp with ListOffsets requests. Confined to the client's event loop. */
 public final class OffsetLookup {
 
-    /** For the end of the log. */
+    /** The timestamp that selects the end of the log. */
     public static final long LATEST = -1;
 
-    /** For its beginning. */
+    /** The timestamp that selects the start of the log. */
     public static final long EARLIEST = -2;
 
-    /** The offset that stands for a time after the last record's. */
+    /** The offset that a broker returns for a timestamp after the last record. */
     private static final long NONE = -1;
 
     private final ClientConfig config;
     private final ClientMetadata cluster;
     private final IsolationLevel isolation;
 
-    /** @param isolation whether the end of the log is before the first open transaction */
+    /** @param isolation decides whether the end of the log is the last stable offset or the high watermark */
     public OffsetLookup(ClientConfig config, ClientMetadata cluster, IsolationLevel isolation) {
         this.config = config;
         this.cluster = cluster;
@@ -49,8 +49,8 @@ public final class OffsetLookup {
     }
 
     /**
-     * Asks each leader once. Partitions that could not be looked up for now are missing in what it completes with; it fails with a
-     * {@link ClientException} where another attempt would not help. The offset is {@link #NONE} where no record is so young.
+     * Sends one request to each leader. Partitions with a retriable error are left out of the result. Any other error
+     * fails it with a {@link ClientException}. The offset is {@link #NONE} if all records are older than the timestamp.
      *
      * @param timestamps milliseconds, {@link #LATEST} or {@link #EARLIEST}
      */
@@ -84,8 +84,10 @@ public final class OffsetLookup {
     }
 
     /**
-     * As {@link #listOffsets}, but with the end of the log where no record is so young. That end comes from another question, so it counts
-     * only if there is still none afterwards: a record that came in between would be skipped.
+     * Like {@link #listOffsets}, but returns the end of the log if all records are older than the timestamp.
+     *
+     * <p>The end comes from a second request, so the timestamp is checked again afterwards. Otherwise a record written
+     * between the two requests would be skipped.
      */
     public CompletionStage<Map<TopicPartition, LogPosition>> find(Map<TopicPartition, Long> timestamps) {
         return listOffsets(timestamps).thenCompose(found -> {

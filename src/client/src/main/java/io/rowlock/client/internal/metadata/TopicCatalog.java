@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the cluster which topics there are, and for new ones; each time once. Confined. */
+/** Lists, describes and creates topics, without retries. Confined to the client's event loop. */
 public final class TopicCatalog {
 
     private final ClientConfig config;
@@ -38,7 +38,7 @@ public final class TopicCatalog {
         this.cluster = cluster;
     }
 
-    /** Asks once for the names of all topics but Kafka's internal ones. */
+    /** Lists all topics except Kafka's internal ones. */
     public CompletionStage<Set<String>> names() {
         MetadataRequest request = new MetadataRequest().setTopics(null).setAllowAutoTopicCreation(false);
         return sendToAnyBroker(
@@ -52,7 +52,7 @@ public final class TopicCatalog {
                         .collect(toUnmodifiableSet()));
     }
 
-    /** Asks once for these topics; those that do not exist are missing in the answer. */
+    /** Describes topics. Those that do not exist are left out. */
     public CompletionStage<Map<String, TopicDescription>> describe(List<String> names) {
         MetadataRequest request = new MetadataRequest()
                 .setTopics(names.stream()
@@ -79,7 +79,7 @@ public final class TopicCatalog {
         return new TopicDescription(name, topic.partitions().size(), replicas);
     }
 
-    /** Asks once to have these topics created; those that exist stay as they are. */
+    /** Creates topics. Those that already exist are left unchanged. */
     public CompletionStage<Void> create(List<NewTopic> topics) {
         CreateTopicsRequest request = new CreateTopicsRequest()
                 .setTimeoutMs((int) config.requestTimeout().toMillis())
@@ -93,7 +93,7 @@ public final class TopicCatalog {
                 .thenAccept(answer -> {});
     }
 
-    /** Whoever asks again after a failure asks another broker. */
+    /** After a failure, the next attempt goes to another broker. */
     private <R extends ApiMessage, T> CompletionStage<T> sendToAnyBroker(
             ClientApi api, ApiMessage request, Class<R> type, Function<R, T> reading) {
         BrokerConnection broker = cluster.anyNode();

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A topic as the cluster last described it. Immutable.
+ * A topic's id and partition leaders, from the latest metadata. Immutable.
  *
- * @param partitions by their index, without gaps
+ * @param partitions the leaders by partition index, without gaps
  */
 public record TopicLeaders(String name, UUID id, List<Leader> partitions) {
 
     /**
-     * Who leads a partition.
+     * The leader of a partition.
      *
-     * @param nodeId {@link #NO_LEADER} for none
-     * @param epoch of the leadership; -1 if it was not told
+     * @param nodeId {@link #NO_LEADER} if there is none
+     * @param epoch the leader epoch; -1 if the broker did not report it
      */
     public record Leader(int nodeId, int epoch) {
         static final int NO_LEADER = -1;
@@ -30,7 +30,8 @@ public record TopicLeaders(String name, UUID id, List<Leader> partitions) {
     }
 
     /**
-     * This topic, with leaders from {@code before} where those are newer: one broker may know less than another (KIP-320).
+     * Returns this topic, with the leaders from {@code before} that have a higher epoch. A broker's metadata may be
+     * stale (KIP-320).
      */
     TopicLeaders keepNewerLeaders(TopicLeaders before) {
         if (!id.equals(before.id)) {

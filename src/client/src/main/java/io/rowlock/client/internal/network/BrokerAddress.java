@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where a broker listens. */
+/** The host and port of a broker. */
 public record BrokerAddress(String host, int port) {
 
     /** An optional listener name, a host (IPv6 with or without brackets), and a port. */
@@ -12,10 +12,10 @@ public record BrokerAddress(String host, int port) {
             Pattern.compile("(?:[\\w%.-]*://)?(?:\\[(?<ipv6>[^]]*)]|(?<host>[^\\[]*)):\\+?0*(?<port>\\d{1,5})");
 
     /**
-     * Parses {@code host:port}. As in Kafka's client, a prefix such as {@code PLAINTEXT://} is ignored, and an empty host is the local
-     * one.
+     * Parses {@code host:port}. As in Kafka's client, a prefix such as {@code PLAINTEXT://} is ignored, and an empty
+     * host means localhost.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the text has another format
      */
     public static BrokerAddress parse(String text) {
         String trimmed = text.strip();
@@ -28,7 +28,7 @@ public record BrokerAddress(String host, int port) {
         return new BrokerAddress(host.isEmpty() ? "localhost" : host, port);
     }
 
-    /** Whether the address starts with the name of a protocol that has TLS or SASL. */
+    /** Returns whether the address starts with the name of a protocol that uses TLS or SASL. */
     public static boolean hasSecureProtocolPrefix(String text) {
         return text.strip().toUpperCase(Locale.ROOT).matches("(SSL|SASL_SSL|SASL_PLAINTEXT)://.*");
     }

@@ -6,7 +6,7 @@ import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What one broker serves, as it said when the connection to it was made. Immutable. */
+/** The API versions that one broker supports, from its ApiVersions response. Immutable. */
 final class BrokerApiVersions {
 
     private final BrokerAddress broker;
@@ -17,7 +17,7 @@ final class BrokerApiVersions {
         answer.apiKeys().forEach(range -> ranges.put(range.apiKey(), range));
     }
 
-    /** @throws ClientException if the two have no version in common */
+    /** @throws ClientException if the client and the broker have no version in common */
     short latestUsableVersion(ClientApi api) {
         ApiVersion served = ranges.get(api.key().id());
         if (served == null) {

@@ -19,18 +19,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to one broker, made when it is first needed and again after it broke, with growing pauses while it cannot be
- * made. Confined.
+ * A connection to one broker. It opens on first use and reopens after a disconnect, with exponential backoff. Confined
+ * to the client's event loop.
  */
 public final class BrokerConnection {
 
-    /** The first that tells the name of the client's software; later ones add nothing that is needed here. */
+    /** The first version that carries the client's software name. Later versions add nothing that this client needs. */
     private static final short API_VERSIONS_VERSION = 3;
 
     private static final String SOFTWARE_NAME = "rowlock-client";
     private static final String SOFTWARE_VERSION = "0.1";
 
-    /** An open connection, whose versions are known. */
+    /** An open connection and the API versions of its broker. */
     private record Open(PeerConnection connection, BrokerApiVersions versions) {}
 
     private final BrokerAddress address;
@@ -47,9 +47,9 @@ public final class BrokerConnection {
     private boolean closed;
 
     /**
-     * @param openCount is one more while this connection is open
-     * @param failing has its address from when it broke, or could not be made, until one to there is open
-     * @param lost run when it was open and broke
+     * @param openCount counts this connection while it is open
+     * @param failing contains the address from a disconnect or failed attempt until a connection to that address opens
+     * @param lost runs when the open connection breaks
      */
     BrokerConnection(
             BrokerAddress address,
@@ -71,12 +71,12 @@ public final class BrokerConnection {
         this.backoff = new Backoff(config.reconnectBackoff(), config.reconnectBackoffMax());
     }
 
-    /** Whether this or another connection to the broker broke or could not be made, and none was opened since. */
+    /** Returns whether a connection to this address broke or failed, and none has opened since. */
     public boolean isFailing() {
         return failing.contains(address);
     }
 
-    /** Finds out whether it is failing still; nobody waits for that. */
+    /** Tries to connect in the background, to update {@link #isFailing}. */
     public void probe() {
         ClientLoop.whenDone(ensureOpen(), (broker, failure) -> {
             if (failure == null) {
@@ -86,10 +86,10 @@ public final class BrokerConnection {
     }
 
     /**
-     * Sends a request in the newest version that both ends have. The outcome comes on the loop. A failure that is no {@link
-     * ClientException} says nothing of what the broker did.
+     * Sends a request in the latest version that both sides support, and completes on the event loop. After a failure
+     * other than a {@link ClientException}, the broker may have processed the request.
      *
-     * @param limit for the answer; when it is over the connection is closed
+     * @param limit the response timeout; the connection is closed when it expires
      */
     public <R extends ApiMessage> CompletionStage<R> send(
             ClientApi api, ApiMessage request, Class<R> type, Duration limit) {

@@ -2,7 +2,7 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.client.internal.RetriableClientException;
 
-/** A node is not in the cluster any more, or the client is closed: nothing was sent to it. */
+/** A request was not sent, because the broker has left the cluster or the client is closed. */
 public final class BrokerGoneException extends RetriableClientException {
 
     private static final long serialVersionUID = 1L;

@@ -2,11 +2,11 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.protocol.ApiKey;
 
-/** The APIs that the client uses, in the versions that it understands: the newest that the broker has too is taken. */
+/** The APIs that the client uses, and the versions that it supports. */
 public enum ClientApi {
-    /** By names of topics, since a producer's records are for a name: from version 13 on there are only ids. */
+    /** Records are addressed by topic name. Version 13 and later have only topic ids. */
     PRODUCE(ApiKey.PRODUCE, 3, 12),
-    /** By ids of topics, so that nobody gets records of a topic that was made anew under its name. */
+    /** Only versions with topic ids, so that a re-created topic is never mistaken for the old one. */
     FETCH(ApiKey.FETCH, 13, 18),
     LIST_OFFSETS(ApiKey.LIST_OFFSETS, 4, 11),
     FIND_COORDINATOR(ApiKey.FIND_COORDINATOR, 4, 6),
@@ -14,7 +14,7 @@ public enum ClientApi {
     SYNC_GROUP(ApiKey.SYNC_GROUP, 3, 5),
     HEARTBEAT(ApiKey.HEARTBEAT, 3, 4),
     LEAVE_GROUP(ApiKey.LEAVE_GROUP, 3, 5),
-    /** By names of topics, as the next one: from version 10 on there are only ids. */
+    /** This API and OffsetFetch use topic names. Version 10 and later have only topic ids. */
     OFFSET_COMMIT(ApiKey.OFFSET_COMMIT, 7, 9),
     OFFSET_FETCH(ApiKey.OFFSET_FETCH, 8, 9),
     CREATE_TOPICS(ApiKey.CREATE_TOPICS, 5, 7),

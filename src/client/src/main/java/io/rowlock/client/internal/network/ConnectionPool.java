@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-/** One connection for each address and lane. Confined but for {@link #hasOpenConnection}. */
+/**
+ * Holds one connection per address and tag. Confined to the client's event loop, except for {@link #hasOpenConnection}.
+ */
 public final class ConnectionPool {
 
     private record Key(BrokerAddress address, ConnectionTag lane) {}
@@ -33,7 +35,7 @@ public final class ConnectionPool {
         this.outages = new OutageLog(config, loop, () -> open.get() > 0);
     }
 
-    /** Has {@code task} run whenever a connection broke that was open. */
+    /** Sets the task that runs whenever an open connection breaks. */
     public void onDisconnect(Runnable task) {
         disconnectListener = task;
     }
@@ -49,18 +51,18 @@ public final class ConnectionPool {
         });
     }
 
-    /** Whether any connection is open. Any thread. */
+    /** Thread-safe. */
     public boolean hasOpenConnection() {
         return open.get() > 0;
     }
 
-    /** Closes those to brokers that are not in the cluster any more. */
+    /** Closes the connections to all other addresses. */
     public void retainOnly(Set<BrokerAddress> wanted) {
         failing.retainAll(wanted);
         closeIf(way -> !wanted.contains(way.address()));
     }
 
-    /** Closes those of a lane. */
+    /** Closes the connections with this tag. */
     public void close(ConnectionTag lane) {
         closeIf(way -> way.lane() == lane);
     }
@@ -75,7 +77,7 @@ public final class ConnectionPool {
         });
     }
 
-    /** For good: none is made any more. */
+    /** Closes all connections, and opens no new ones. */
     public void close() {
         closed = true;
         outages.close();

@@ -1,11 +1,11 @@
 package io.rowlock.client.internal.network;
 
 /**
- * Connections to brokers that are used for one thing alone: a broker answers in order, so that a request which waits there for
- * long would hold up all behind it.
+ * Identifies a dedicated set of broker connections. A broker responds in order, so a request that waits there needs its
+ * own connection.
  */
 public final class ConnectionTag {
 
-    /** For all that is answered soon. */
+    /** For all requests that get a prompt response. */
     public static final ConnectionTag SHARED = new ConnectionTag();
 }

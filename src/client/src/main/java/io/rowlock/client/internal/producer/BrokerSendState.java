@@ -2,10 +2,10 @@ package io.rowlock.client.internal.producer;
 
 import java.time.Duration;
 
-/** What is under way to one broker. Confined. */
+/** Tracks the Produce requests in flight to one broker, and its throttling. Confined to the client's event loop. */
 final class BrokerSendState {
 
-    /** As with Kafka's clients: more would only wait at the broker. */
+    /** The same limit as in Kafka's clients. More requests would only queue at the broker. */
     private static final int REQUESTS_MAX = 5;
 
     private int requests;
@@ -25,7 +25,7 @@ final class BrokerSendState {
         requests--;
     }
 
-    /** The broker wants to hear nothing for so long (KIP-219). */
+    /** Sends nothing to the broker for {@code pause}, as its response demands (KIP-219). */
     void throttle(Duration pause, long nowNanos) {
         isThrottled = true;
         notBeforeNanos = nowNanos + pause.toNanos();

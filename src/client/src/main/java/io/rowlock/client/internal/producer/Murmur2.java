@@ -1,6 +1,6 @@
 package io.rowlock.client.internal.producer;
 
-/** The hash by which Kafka's clients choose a key's partition: Murmur 2 with 32 bits and Kafka's seed. */
+/** The 32-bit Murmur2 hash with Kafka's seed, which Kafka's clients use to map keys to partitions. */
 final class Murmur2 {
 
     private static final int SEED = 0x9747b28c;

@@ -9,15 +9,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records for one partition, in order. One batch is under way at a time, and what comes meanwhile makes the next one: the
- * longer a broker takes, the larger the batches, and no retry can overtake anything. Confined.
+ * The ordered queue of records for one partition.
+ *
+ * <p>One batch is in flight at a time, and the records that arrive meanwhile form the next batch. A slower broker
+ * therefore gets larger batches, and retries cannot reorder records. Confined to the client's event loop.
  */
 final class PartitionQueue {
 
     private final String topic;
     private final int partition;
     private final Deque<PendingRecord> waiting = new ArrayDeque<>();
-    /** What the topic takes, as far as that was found out. */
+    /** The batch size limit. It shrinks when the broker rejects a batch as too large. */
     private int batchBytesMax;
 
     private @Nullable ProducerBatch current;
@@ -51,12 +53,12 @@ final class PartitionQueue {
         return current == null && waiting.isEmpty();
     }
 
-    /** Whether there is something to send, and it is time to. */
+    /** Returns whether there are records to send, no batch is in flight, and the backoff is over. */
     boolean isReady(long nowNanos) {
         return !inFlight && !isEmpty() && nowNanos - notBeforeNanos >= 0;
     }
 
-    /** What is to be sent now: what was tried before, or else what waits. Only while {@linkplain #isReady ready}. */
+    /** Returns the batch to send now: the one to retry, or else a new one. Requires {@link #isReady}. */
     ProducerBatch startAttempt(@Nullable ProducerIdAndEpoch latest) {
         ProducerBatch batch = current;
         if (batch == null) {
@@ -71,7 +73,7 @@ final class PartitionQueue {
         return batch;
     }
 
-    /** At least one, however large. */
+    /** Takes the records for a batch: at least one, whatever its size. */
     private List<PendingRecord> take() {
         List<PendingRecord> taken = new ArrayList<>();
         long bytes = 0;
@@ -85,20 +87,20 @@ final class PartitionQueue {
         return taken;
     }
 
-    /** The batch under way is written. */
+    /** Called when the batch in flight was written. */
     void onDelivered(ProducerBatch batch) {
-        // Kafka's sequences go on with 0 after the largest int.
+        // Sequence numbers wrap to 0 after the largest int.
         nextSequence = (nextSequence + batch.records().size()) & Integer.MAX_VALUE;
         prepend(batch.heldBack());
         clearCurrent();
     }
 
-    /** It is not written and will not be: the next one takes its sequence. */
+    /** Called when the batch was certainly not written. The next batch reuses its sequence number. */
     void onRejected() {
         clearCurrent();
     }
 
-    /** Nobody knows whether it is written: no later batch may follow upon it. */
+    /** Called when a failed batch may have been written. No later batch may continue its sequence. */
     void onOutcomeUnknown() {
         producer = null;
         clearCurrent();
@@ -110,7 +112,7 @@ final class PartitionQueue {
         failures = 0;
     }
 
-    /** It is to be sent again after {@code pause}. */
+    /** Schedules a retry of the current batch after {@code pause}. */
     void retryAfter(String reason, Duration pause, long nowNanos) {
         lastReason = reason;
         failures++;
@@ -118,16 +120,16 @@ final class PartitionQueue {
         notBeforeNanos = nowNanos + pause.toNanos();
     }
 
-    /** It is to be sent again at once, without some of its records, though not without all. */
+    /** Retries the batch at once without the given records. At least one record must remain. */
     void retryWithout(ProducerBatch batch, Set<Integer> indexes) {
         current = batch.without(indexes);
         inFlight = false;
     }
 
     /**
-     * None of its records can be written: those held back behind them are to be sent at once.
+     * Replaces a fully rejected batch with its held-back records, to be sent at once.
      *
-     * @return false if there are none that can be; then nothing has changed
+     * @return false, without any change, if no held-back record can be sent
      */
     boolean retryHeldBack(ProducerBatch batch) {
         ProducerBatch next = batch.heldBackBatch();
@@ -139,7 +141,7 @@ final class PartitionQueue {
         return true;
     }
 
-    /** Its records are to be sent in new batches. */
+    /** Returns a batch's records to the queue, to be sent in new batches. */
     void requeue(ProducerBatch batch) {
         prepend(batch.records());
         clearCurrent();
@@ -151,7 +153,10 @@ final class PartitionQueue {
         }
     }
 
-    /** The topic does not take so large a batch: its records go in smaller ones, as all later ones do. */
+    /**
+     * Halves the size limit after the broker rejected a batch as too large. The limit also applies to all later
+     * batches.
+     */
     void split(ProducerBatch batch) {
         batchBytesMax = Math.max(1, batch.bytes() / 2);
         if (batch.producer() != null && batch.mayBeWritten()) {
@@ -166,12 +171,12 @@ final class PartitionQueue {
         return failures;
     }
 
-    /** Why the last attempt did not succeed. */
+    /** Returns the reason for the last failed attempt. */
     String lastReason() {
         return lastReason;
     }
 
-    /** The batch that is tried, under way or not. */
+    /** Returns the batch that is in flight or waits for a retry, or null. */
     @Nullable
     ProducerBatch current() {
         return current;
@@ -181,14 +186,14 @@ final class PartitionQueue {
         return inFlight;
     }
 
-    /** Takes out the records that were never tried. */
+    /** Removes and returns the records that are not in a batch. */
     List<PendingRecord> takeWaiting() {
         List<PendingRecord> all = List.copyOf(waiting);
         waiting.clear();
         return all;
     }
 
-    /** Takes out those of them whose time is over. */
+    /** Removes and returns the expired records that are not in a batch. */
     List<PendingRecord> takeExpired(long nowNanos) {
         List<PendingRecord> late = new ArrayList<>();
         for (PendingRecord next = waiting.peek(); next != null && next.isExpired(nowNanos); next = waiting.peek()) {

@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Chooses partitions as Kafka's clients do, so that a key has the same one whoever sends it. Records without a key stay with one
- * partition until it got a batch's worth, and go on to another one by chance (KIP-794). Confined.
+ * Chooses partitions like Kafka's Java client, so that both map a key to the same partition. Records without a key
+ * stick to one partition for a batch's worth of bytes, and then move to a random one (KIP-794). Confined to the
+ * client's event loop.
  */
 final class Partitioner {
 
     private static final int POSITIVE = 0x7fffffff;
     private static final int BATCH_BYTES = 16 * 1024;
 
-    /** Where records without a key go, and how much has gone there. */
+    /** The current partition for records without a key, and the bytes sent to it. */
     private static final class Sticky {
         private int partition;
         private int bytes;
@@ -35,7 +36,7 @@ final class Partitioner {
         return (Murmur2.hash(key) & POSITIVE) % partitions;
     }
 
-    /** @return may be one that the topic does not have, where the record says so */
+    /** Returns the record's partition. An explicit partition is returned even if the topic does not have it. */
     int choose(OutgoingRecord record, int bytes, TopicLeaders topic) {
         if (record.partition() != null) {
             return record.partition();
@@ -60,7 +61,7 @@ final class Partitioner {
                 && topic.partitions().get(partition).isKnown();
     }
 
-    /** One that has a leader, if any has. */
+    /** Prefers a partition that has a leader. */
     private int randomPartition(TopicLeaders topic) {
         List<Leader> all = topic.partitions();
         int[] led = IntStream.range(0, all.size())

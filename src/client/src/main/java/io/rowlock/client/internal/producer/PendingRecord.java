@@ -6,14 +6,14 @@ import io.rowlock.client.SentRecord;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A record on its way. Confined but for {@link #result}. */
+/** A record that waits for delivery. Confined to the client's event loop, except for {@link #result}. */
 final class PendingRecord {
 
-    /** What surrounds a record in a batch, at most, and each of its headers. */
+    /** An upper bound on the encoding overhead of a record in a batch. */
     private static final int OVERHEAD_BYTES = 21;
 
     private static final int HEADER_OVERHEAD_BYTES = 10;
-    /** Of a name: nobody needs to know it exactly. */
+    /** An upper bound on the UTF-8 size of a character in a header name. */
     private static final int CHAR_BYTES_MAX = 3;
 
     private final OutgoingRecord record;
@@ -47,7 +47,7 @@ final class PendingRecord {
         return record;
     }
 
-    /** What it takes in a batch, at most. */
+    /** Returns an upper bound on the record's size in a batch. */
     int bytes() {
         return bytes;
     }
@@ -60,7 +60,7 @@ final class PendingRecord {
         return nowNanos - deadlineNanos >= 0;
     }
 
-    /** Completed once; whoever comes later changes nothing. */
+    /** The first completion wins, and later ones are ignored. */
     CompletableFuture<SentRecord> result() {
         return result;
     }

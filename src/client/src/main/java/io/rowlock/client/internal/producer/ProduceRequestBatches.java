@@ -13,13 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The batches that go to one broker in one request, by their partitions. */
+/** The batches of one Produce request, one per partition. */
 final class ProduceRequestBatches {
 
-    /** Of all batches together, before compression: what a broker receives without haste. */
+    /** The size limit of all batches together, before compression. A broker receives a request of this size easily. */
     static final int BYTES_MAX = 8 * 1024 * 1024;
 
-    /** One partition's part. */
+    /** One partition's batch. */
     record Part(PartitionQueue queue, ProducerBatch batch) {}
 
     private final List<Part> parts = new ArrayList<>();
@@ -38,7 +38,7 @@ final class ProduceRequestBatches {
         return parts;
     }
 
-    /** Any thread, beside nothing else that uses this call. */
+    /** Builds the request. May run on any thread that has exclusive use of this object. */
     ProduceRequest encode(ProducerConfig config, int timeoutMs) {
         return request(config.acks(), timeoutMs, config.compression());
     }

@@ -30,7 +30,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what follows from a broker's answer, or from none: delivered, given up, or sent again, and when. Confined. */
+/**
+ * Handles Produce responses and failures. Each batch is completed, failed, or scheduled for a retry. Confined to the
+ * client's event loop.
+ */
 final class ProduceResponseHandler {
 
     private final ProducerConfig config;
@@ -42,8 +45,8 @@ final class ProduceResponseHandler {
     private final Backoff backoff;
 
     /**
-     * @param done gets the records that are on their way no longer
-     * @param lookAfter has everything looked over after a pause, when something can be sent again
+     * @param done receives the records that have left the producer's buffer
+     * @param lookAfter wakes the sender after a delay
      */
     ProduceResponseHandler(
             ProducerConfig config,
@@ -62,7 +65,7 @@ final class ProduceResponseHandler {
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
     }
 
-    /** No answer came. */
+    /** Handles a request that got no response. */
     void handleFailure(ProduceRequestBatches call, Throwable failure) {
         boolean notSent = failure instanceof RejectedExecutionException
                 || failure instanceof BrokerGoneException
@@ -112,7 +115,7 @@ final class ProduceResponseHandler {
             }
             default -> {
                 if (error.isRetriable()) {
-                    // Who is deposed as leader refuses what it has written, too, and the next leader may have it.
+                    // A fenced leader also rejects batches that it has written, and the next leader may have them.
                     part.batch().markOutcomeUnknown();
                     retry(part, reason(answer), applyLeaderHint(part, answer.currentLeader(), endpoints));
                 } else {
@@ -145,7 +148,7 @@ final class ProduceResponseHandler {
         }
     }
 
-    /** Nothing of the batch is written, but only some of its records are at fault (KIP-467): the others go again without them. */
+    /** Fails only the records that the broker names (KIP-467). Nothing was written, so the others are retried. */
     private void handleInvalidRecords(Part part, PartitionProduceResponse answer) {
         ErrorCode error = ErrorCode.forCode(answer.errorCode());
         Map<Integer, PendingRecord> atFault = new HashMap<>();
@@ -167,8 +170,8 @@ final class ProduceResponseHandler {
     }
 
     /**
-     * The broker does not know what came before. A batch that was never tried without an answer is not written, and goes as the
-     * first one of another producer; of others nobody can tell any more.
+     * Handles a broker that has lost the producer's state. A batch that was certainly not written is retried under a
+     * new producer id. Any other batch fails, because a retry could duplicate it.
      */
     private void handleUnknownProducer(Part part, ClientException refusal) {
         ids.invalidate(part.batch().producer());
@@ -179,7 +182,7 @@ final class ProduceResponseHandler {
         }
     }
 
-    /** @return whether the broker told where the leader is, which nobody knew here */
+    /** Returns whether the response named a new leader (KIP-951). */
     private boolean applyLeaderHint(Part part, LeaderIdAndEpoch now, List<NodeEndpoint> endpoints) {
         BrokerAddress address = endpoints.stream()
                 .filter(node -> node.nodeId() == now.leaderId())
@@ -194,7 +197,7 @@ final class ProduceResponseHandler {
                         address);
     }
 
-    /** @param moved null where this has nothing to do with the leader */
+    /** @param hasNewLeader null if the error is unrelated to leadership */
     private void retry(Part part, String reason, @Nullable Boolean moved) {
         long now = loop.now();
         PartitionQueue queue = part.queue();
@@ -206,14 +209,14 @@ final class ProduceResponseHandler {
         if (moved != null && !known) {
             cluster.refresh();
         }
-        // Once at once: a second refusal means that this broker is not the leader yet.
+        // Only the first retry is immediate. A second rejection means that the hinted broker is not the leader yet.
         Duration pause =
                 known && queue.failures() == 0 ? Duration.ZERO : backoff.pause(queue.failures() + 1, loop.random());
         queue.retryAfter(reason, pause, now);
         wakeAfter.accept(pause);
     }
 
-    /** Gives up what was sent, for a fault of its own that those held back need not have. */
+    /** Fails the records that were sent. Held-back records may be valid, and are retried if possible. */
     private void rejectSentRecords(Part part, ClientException refusal) {
         if (part.queue().retryHeldBack(part.batch())) {
             List<PendingRecord> sent = part.batch().records();
@@ -228,7 +231,7 @@ final class ProduceResponseHandler {
         failBatch(part.queue(), part.batch(), refusal);
     }
 
-    /** Gives up a batch to which no answer is awaited any more. */
+    /** Fails a batch that is not in flight. */
     private void failBatch(PartitionQueue queue, ProducerBatch batch, ClientException why) {
         if (batch.mayBeWritten()) {
             ids.invalidate(batch.producer());
@@ -240,7 +243,7 @@ final class ProduceResponseHandler {
         onDone.accept(batch.all());
     }
 
-    /** Gives up everything of a partition. */
+    /** Fails all records of a partition, except a batch in flight. */
     void failAll(PartitionQueue queue, ClientException why) {
         ProducerBatch tried = queue.current();
         if (tried != null && !queue.isInFlight()) {
@@ -251,7 +254,7 @@ final class ProduceResponseHandler {
         onDone.accept(waiting);
     }
 
-    /** Tells the senders of all records of a partition that nobody will hear of them any more. */
+    /** Fails all records of a partition, including a batch in flight. */
     void abort(PartitionQueue queue, ClientException why) {
         ProducerBatch tried = queue.current();
         if (tried != null && queue.isInFlight()) {
@@ -261,8 +264,8 @@ final class ProduceResponseHandler {
     }
 
     /**
-     * Tells the senders of records whose time is over. Their batch goes on while others in it have time left, and while it is under
-     * way, since the next batch depends on its answer.
+     * Fails expired records. Their batch stays while it has unexpired records. It also stays while it is in flight,
+     * because the next batch depends on its outcome.
      */
     void checkDeadline(PartitionQueue queue, long nowNanos) {
         ProducerBatch tried = queue.current();
@@ -277,7 +280,7 @@ final class ProduceResponseHandler {
         late(queue.takeExpired(nowNanos), queue.lastReason());
     }
 
-    /** These are on their way no longer. */
+    /** Fails expired records, and releases their buffer space. */
     void late(List<PendingRecord> records, String reason) {
         records.forEach(record -> fail(record, late(reason)));
         onDone.accept(records);

@@ -14,23 +14,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of one partition that are written together or not at all. It has the same sequence in every attempt, so that a broker
- * that has it already says so. Immutable but for what became of its attempts; confined but for {@link #encode}.
+ * Records of one partition that are written atomically. Every attempt uses the same sequence number, so the broker
+ * detects duplicates.
+ *
+ * <p>Only the outcome of the attempts is mutable. Confined to the client's event loop, except for {@link #encode}.
  */
 final class ProducerBatch {
 
     private static final int NONE_UNKNOWN = Integer.MAX_VALUE;
 
     private final List<PendingRecord> records;
-    /** They were tried behind the others in a larger batch, and the answer to those tells whether that was written. */
+    /**
+     * The remaining records of a larger batch that was split. The response to this batch shows whether the larger one
+     * was written.
+     */
     private final List<PendingRecord> heldBack;
 
     private final @Nullable ProducerIdAndEpoch producer;
     private final int firstSequence;
-    /** How many records the smallest attempt had that may be written, though no broker said so. */
+    /** The record count of the smallest attempt that may have been written without an acknowledgement. */
     private int smallestUnknownAttempt = NONE_UNKNOWN;
 
-    /** @param producer null where retries may be written twice */
+    /** @param producer null if the producer is not idempotent */
     ProducerBatch(List<PendingRecord> records, @Nullable ProducerIdAndEpoch producer, int firstSequence) {
         this(records, List.of(), producer, firstSequence);
     }
@@ -46,17 +51,19 @@ final class ProducerBatch {
         this.firstSequence = firstSequence;
     }
 
-    /** What is sent. */
+    /** Returns the records to send. */
     List<PendingRecord> records() {
         return records;
     }
 
-    /** What may be sent once it is known what became of these; none unless a batch was {@linkplain #firstHalf cut}. */
+    /**
+     * Returns the records that wait for this batch's outcome. Empty unless the batch was {@linkplain #firstHalf split}.
+     */
     List<PendingRecord> heldBack() {
         return heldBack;
     }
 
-    /** All whose outcome depends on this batch. */
+    /** Returns the sent records followed by the held-back records. */
     List<PendingRecord> all() {
         return Stream.concat(records.stream(), heldBack.stream()).toList();
     }
@@ -70,23 +77,23 @@ final class ProducerBatch {
         return records.stream().mapToInt(PendingRecord::bytes).sum();
     }
 
-    /** An attempt ended without an answer, or with one that leaves it open. */
+    /** Notes that an attempt got no response, or a response that does not show whether the batch was written. */
     void markOutcomeUnknown() {
         smallestUnknownAttempt = Math.min(smallestUnknownAttempt, records.size());
     }
 
-    /** Whether a broker may have it, although none said so. */
+    /** Returns whether a broker may have written the batch without acknowledging it. */
     boolean mayBeWritten() {
         return smallestUnknownAttempt != NONE_UNKNOWN;
     }
 
-    /** Whether the time of all records is over: the last one came last. */
+    /** Returns whether all records have passed their deadline. The last record has the latest one. */
     boolean isExpired(long nowNanos) {
         List<PendingRecord> last = heldBack.isEmpty() ? records : heldBack;
         return last.get(last.size() - 1).isExpired(nowNanos);
     }
 
-    /** The same batch without some of its records. */
+    /** Returns a replacement without the records at the given indexes. */
     ProducerBatch without(Set<Integer> indexes) {
         List<PendingRecord> others = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {
@@ -94,13 +101,15 @@ final class ProducerBatch {
                 others.add(records.get(i));
             }
         }
-        // A record can become too old between an attempt that was written and the next one.
+        // An attempt may have been written before one of its records became too old.
         return replacement(others, heldBack);
     }
 
     /**
-     * What to try in place of a batch of several records that is too large and may be written. A broker that has it takes nothing else
-     * under its first sequence; one that takes this has not written the rest, and will not.
+     * Returns a replacement for a batch of several records that is too large and may have been written.
+     *
+     * <p>A broker that has the original batch accepts no other batch with its first sequence. So if the broker accepts
+     * this half, it has not written the other half, and never will.
      */
     ProducerBatch firstHalf() {
         int half = records.size() / 2;
@@ -109,10 +118,12 @@ final class ProducerBatch {
     }
 
     /**
-     * What to try in place of a batch of which a broker takes no record: those held back. A broker knows a batch by its first and last
-     * sequence, and would take one for an earlier attempt with as many records; hence there are fewer than in any that may be written.
+     * Returns a replacement made of held-back records, for a batch whose records were all rejected.
      *
-     * @return null if there is nothing that can be tried
+     * <p>A broker identifies a batch by its first and last sequence, and would take a batch of the same length for a
+     * duplicate. So the replacement is shorter than every attempt that may have been written.
+     *
+     * @return null if no such replacement exists
      */
     @Nullable
     ProducerBatch heldBackBatch() {
@@ -126,7 +137,7 @@ final class ProducerBatch {
         return other;
     }
 
-    /** As it is sent; any thread, beside nothing else. */
+    /** Encodes the batch for the wire. May run on any thread that has exclusive use of the batch. */
     ByteBuf encode(CompressionType compression) {
         RecordBatchBuilder batch = new RecordBatchBuilder(compression);
         if (producer != null) {

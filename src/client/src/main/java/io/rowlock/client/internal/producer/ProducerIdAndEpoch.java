@@ -1,4 +1,4 @@
 package io.rowlock.client.internal.producer;
 
-/** By what brokers know a producer, to recognize batches that they have already (KIP-98). */
+/** The identity of an idempotent producer, which brokers use to detect duplicate batches (KIP-98). */
 record ProducerIdAndEpoch(long id, short epoch) {}

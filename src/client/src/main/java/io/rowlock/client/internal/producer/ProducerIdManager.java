@@ -13,7 +13,10 @@ import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.InitProducerIdResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Gets a producer its identity, and another one when brokers cannot tell its batches apart any more. Confined. */
+/**
+ * Obtains a producer id, and a new one when the old id's sequence can no longer be continued. Confined to the client's
+ * event loop.
+ */
 final class ProducerIdManager {
 
     private static final long NONE = -1;
@@ -29,7 +32,7 @@ final class ProducerIdManager {
     private int failures;
     private boolean closed;
 
-    /** @param changed run when there is an identity, or a refusal */
+    /** @param changed runs when an id or a fatal error arrives */
     ProducerIdManager(ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable changed) {
         this.config = config;
         this.cluster = cluster;
@@ -38,7 +41,7 @@ final class ProducerIdManager {
         this.onChange = changed;
     }
 
-    /** Null while there is none; then it is asked for. */
+    /** Returns the current id. If there is none, requests one and returns null. */
     @Nullable
     ProducerIdAndEpoch current() {
         if (current == null && fatalError == null && !requestInFlight) {
@@ -48,13 +51,13 @@ final class ProducerIdManager {
         return current;
     }
 
-    /** Why there will be none; null unless a broker said so. */
+    /** Returns the error with which the cluster denied an id, or null. */
     @Nullable
     ClientException fatalError() {
         return fatalError;
     }
 
-    /** Nothing new is sent as {@code spent}: what was sent last may be written or not. */
+    /** Stops using {@code spent} for new batches, because the outcome of its last batch is unknown. */
     void invalidate(@Nullable ProducerIdAndEpoch spent) {
         if (spent != null && spent.equals(current)) {
             current = null;
@@ -97,7 +100,7 @@ final class ProducerIdManager {
         onChange.run();
     }
 
-    /** Asks no more. */
+    /** Stops retrying. */
     void close() {
         closed = true;
     }

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Puts records into the queues of their partitions, once it is known which partitions their topics have. Confined. */
+/**
+ * Puts records into their partitions' queues, as soon as the topic's metadata is known. Confined to the client's event
+ * loop.
+ */
 final class RecordRouter {
 
     private final ProducerConfig config;
@@ -27,14 +30,14 @@ final class RecordRouter {
     private final ClientLoop loop;
     private final Partitioner partitioner;
     private final BiConsumer<List<PendingRecord>, ClientException> reject;
-    /** Kept also while they are empty: they know how a partition's sequence goes on. */
+    /** Empty queues are retained, because they hold the partition's next sequence number. */
     private final Map<TopicPartition, PartitionQueue> queues = new HashMap<>();
 
     private final Set<PartitionQueue> active = new LinkedHashSet<>();
-    /** By topic, in order. */
+    /** The records without a partition, by topic and in order. */
     private final Map<String, Deque<PendingRecord>> unrouted = new HashMap<>();
 
-    /** @param refuse gets records that the cluster has no place for, and why */
+    /** @param refuse receives the records of topics with a fatal metadata error, and that error */
     RecordRouter(
             ProducerConfig config,
             ClientMetadata cluster,
@@ -52,7 +55,7 @@ final class RecordRouter {
                 .add(record);
     }
 
-    /** Looks for the places of all records that have none yet. */
+    /** Routes all unrouted records whose topic metadata is known. */
     void route() {
         for (String topic : List.copyOf(unrouted.keySet())) {
             cluster.createIfMissing(topic);
@@ -61,7 +64,7 @@ final class RecordRouter {
             if (view != null && !view.partitions().isEmpty()) {
                 route(topic, view);
             } else if (error != null && !error.isRetriable()) {
-                // Later records may be taken: somebody can grant a permission.
+                // Later records may succeed, for example after a permission is granted.
                 cluster.refresh();
                 reject.accept(
                         List.copyOf(take(topic)),
@@ -91,7 +94,7 @@ final class RecordRouter {
             }
         }
         if (!homeless.isEmpty()) {
-            // The topic may have got more partitions since.
+            // Partitions may have been added since the last refresh.
             unrouted.put(topic, homeless);
             cluster.refresh();
         }
@@ -103,7 +106,7 @@ final class RecordRouter {
                 place -> new PartitionQueue(topic, partition, config.batchBytesMax(), loop.now()));
     }
 
-    /** Those that have records. */
+    /** Returns the queues that have records. */
     List<PartitionQueue> queues() {
         active.removeIf(PartitionQueue::isEmpty);
         return List.copyOf(active);
@@ -113,7 +116,7 @@ final class RecordRouter {
         return cluster.leader(new TopicPartition(queue.topic(), queue.partition()));
     }
 
-    /** Takes out the records whose place is not known. */
+    /** Removes and returns all unrouted records. */
     List<PendingRecord> takeUnrouted() {
         List<PendingRecord> all = new ArrayList<>();
         unrouted.values().forEach(all::addAll);
@@ -121,7 +124,7 @@ final class RecordRouter {
         return all;
     }
 
-    /** Takes out those of them whose time is over, by topic. */
+    /** Removes and returns the expired unrouted records, by topic. */
     Map<String, List<PendingRecord>> takeExpired(long nowNanos) {
         Map<String, List<PendingRecord>> late = new HashMap<>();
         unrouted.forEach((topic, records) -> {
@@ -137,7 +140,7 @@ final class RecordRouter {
         return late;
     }
 
-    /** Why records for a topic have no place yet. */
+    /** Explains why a topic's records are still unrouted. */
     String unroutedReason(String topic) {
         ErrorCode error = cluster.error(topic);
         Throwable failure = cluster.lastFailure();

@@ -7,10 +7,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Bounds what records on their way take together: those that do not fit wait in line, in order. Confined. */
+/**
+ * Limits the total size of undelivered records. Records that do not fit wait in order. Confined to the client's event
+ * loop.
+ */
 final class SendBuffer {
 
-    /** Whoever has more in line does not look at what becomes of them. */
+    /** More waiting records mean that the application ignores backpressure. */
     static final int WAITING_MAX = 100_000;
 
     private final long bytesMax;
@@ -19,7 +22,7 @@ final class SendBuffer {
     private long bytes;
     private int records;
 
-    /** @param admit gets each record when there is room for it */
+    /** @param admit receives each record when there is space for it */
     SendBuffer(long bytesMax, Consumer<PendingRecord> admit) {
         this.bytesMax = bytesMax;
         this.admit = admit;
@@ -47,7 +50,7 @@ final class SendBuffer {
         admit.accept(record);
     }
 
-    /** These are on their way no longer. */
+    /** Frees the space of finished records, and admits waiting ones. */
     void release(List<PendingRecord> done) {
         done.forEach(record -> bytes -= record.bytes());
         records -= done.size();
@@ -56,7 +59,7 @@ final class SendBuffer {
         }
     }
 
-    /** Takes out of the line those whose time is over. */
+    /** Removes and returns the waiting records that have expired. */
     List<PendingRecord> takeExpired(long nowNanos) {
         List<PendingRecord> late = new ArrayList<>();
         while (!waiting.isEmpty() && waiting.getFirst().isExpired(nowNanos)) {
@@ -65,14 +68,14 @@ final class SendBuffer {
         return late;
     }
 
-    /** Takes all out of the line. */
+    /** Removes and returns all waiting records. */
     List<PendingRecord> takeWaiting() {
         List<PendingRecord> all = List.copyOf(waiting);
         waiting.clear();
         return all;
     }
 
-    /** Whether no record is on its way or in line. */
+    /** Returns whether no record is buffered or waiting. */
     boolean isEmpty() {
         return records == 0 && waiting.isEmpty();
     }

@@ -27,12 +27,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Brings a producer's records to the leaders of their partitions. It looks over what waits whenever something changed (a record, an
- * answer, metadata, the time), and sends what can be sent then. Confined but for {@link #send}.
+ * Drives a producer: sends the ready batches to the partition leaders. It runs after every change: a new record, a
+ * response, new metadata or a timer.
+ *
+ * <p>Confined to the client's event loop, except for {@link #send} and {@link #close}.
  */
 public final class Sender {
 
-    /** How precisely a delivery's time is kept, as a part of it. */
+    /** The number of deadline checks per delivery timeout, which sets the timeout's precision. */
     private static final int CHECKS_PER_TIMEOUT = 20;
 
     private static final Duration CHECK_INTERVAL_MIN = Duration.ofMillis(5);
@@ -66,7 +68,7 @@ public final class Sender {
         loop.loop().execute(() -> cluster.addListener(metadataChanged));
     }
 
-    /** Any thread. Completes on the loop when the record is delivered, or will not be. */
+    /** Queues a record. Thread-safe. Completes on the event loop when the record is delivered or has failed. */
     public CompletionStage<SentRecord> send(OutgoingRecord record) {
         PendingRecord pending = new PendingRecord(
                 record,
@@ -91,13 +93,13 @@ public final class Sender {
         }
     }
 
-    /** There is room for it. */
+    /** Called when the buffer has space for the record. */
     private void admit(PendingRecord record) {
         router.add(record);
         wake();
     }
 
-    /** Looks over everything once what is queued on the loop now is done, so that what comes together goes together. */
+    /** Schedules {@link #runOnce} behind the tasks queued on the loop, so that records sent together share a batch. */
     private void wake() {
         if (!runScheduled) {
             runScheduled = true;
@@ -108,7 +110,7 @@ public final class Sender {
     private void runOnce() {
         runScheduled = false;
         if (drained.isDone()) {
-            // What failed after the end is not sent again: its senders were told that it is given up.
+            // Nothing is retried after the close: the pending sends have already failed.
             return;
         }
         router.route();
@@ -169,7 +171,7 @@ public final class Sender {
         });
     }
 
-    /** Compressing takes a processor for too long for an event loop. */
+    /** Compression runs on a worker, because it is too slow for an event loop. */
     private CompletionStage<ProduceRequest> encode(ProduceRequestBatches call) {
         int timeoutMs = (int) client.requestTimeout().toMillis();
         Supplier<ProduceRequest> encoding = () -> {
@@ -227,7 +229,7 @@ public final class Sender {
         }
     }
 
-    /** Takes no more records; completes when all others are delivered or given up, after {@code limit} at the latest. */
+    /** Rejects new records. Completes when all pending records are delivered or have failed, or after {@code limit}. */
     public CompletionStage<Void> close(Duration limit) {
         loop.loop().execute(() -> {
             closing = true;

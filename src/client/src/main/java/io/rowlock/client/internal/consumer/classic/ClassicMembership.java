@@ -32,23 +32,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets a consumer its partitions by the classic protocol of groups: all members join, one of them divides the partitions, and each
- * hears which are its own. Heartbeats keep its place, whatever the application does. Confined.
+ * Group membership by Kafka's classic protocol: JoinGroup, assignment by the group leader, SyncGroup. Heartbeats
+ * continue regardless of what the application does. Confined to the client's event loop.
  */
 public final class ClassicMembership implements ConsumerMembership {
 
     private static final System.Logger LOG = System.getLogger(ClassicMembership.class.getName());
 
-    /** How long who leaves waits for a member id, which a coordinator gives at once. */
+    /** How long a closing consumer waits for its member id. A live coordinator returns the id at once. */
     private static final Duration MEMBER_ID_TIMEOUT = Duration.ofSeconds(5);
 
     private enum Phase {
-        /** Not a member yet, or not any more. */
+        /** Not a member. */
         OUT,
         MEMBER,
-        /** About to join again, once the application is done with what it was told. */
+        /** About to rejoin, once the application's rebalance callbacks finish. */
         PREPARING,
-        /** The coordinator waits for others, or they for the leader. */
+        /** Waiting for the JoinGroup or SyncGroup response. */
         JOINING,
         LEAVING
     }
@@ -65,10 +65,10 @@ public final class ClassicMembership implements ConsumerMembership {
     private final Consumer<ClientException> onFatalError;
     private final Runnable metadataChanged = this::checkPartitionCounts;
     private Phase phase = Phase.OUT;
-    /** Whether the coordinator has something to answer of which the next generation depends. */
+    /** Whether a JoinGroup or SyncGroup request is in flight. */
     private boolean rebalanceRequestInFlight;
 
-    /** Completes with the answer to the last request to join, or when there will be none. */
+    /** Completes when the last JoinGroup request gets its response or fails. */
     private CompletableFuture<Void> joinCompleted = CompletableFuture.completedFuture(null);
 
     private Identity identity;
@@ -76,7 +76,7 @@ public final class ClassicMembership implements ConsumerMembership {
     private int failures;
     private Scheduler.Timer heartbeat = () -> false;
 
-    /** @param end hears why this consumer cannot be a member */
+    /** @param end receives the error that ends the membership */
     public ClassicMembership(
             GroupConfig config,
             Subscription subscription,
@@ -154,11 +154,11 @@ public final class ClassicMembership implements ConsumerMembership {
         if (error == ErrorCode.NONE) {
             boolean comesBack =
                     config.instanceId() != null && identity.memberId().isEmpty();
-            // Also while it is leaving: it may have to commit, which only members of the new generation can.
+            // Also while leaving: only members of the new generation can make the final commit.
             identity = new Identity(answer.generationId(), answer.memberId(), config.instanceId());
             sync(answer, comesBack);
         } else if (error == ErrorCode.MEMBER_ID_REQUIRED) {
-            // Also while it is leaving, to give it back.
+            // Also while leaving: LeaveGroup needs the id.
             identity = new Identity(identity.generation(), answer.memberId(), config.instanceId());
             join(reason);
         } else if (phase == Phase.LEAVING) {
@@ -168,7 +168,7 @@ public final class ClassicMembership implements ConsumerMembership {
         }
     }
 
-    /** @param comesBack whether it joined as a static member that the group may know from before */
+    /** @param isReturning whether this is a static member that the group may know from an earlier run */
     private void sync(JoinGroupResponse joined, boolean comesBack) {
         Assignor assignor = Assignor.of(String.valueOf(joined.protocolName()));
         rebalanceRequestInFlight = true;
@@ -181,19 +181,19 @@ public final class ClassicMembership implements ConsumerMembership {
                     if (answer == null) {
                         retryJoin(failure);
                     } else if (phase == Phase.JOINING) {
-                        // Who leads again does not know what was divided, and can have it divided anew without a pause.
+                        // A returning leader does not know the assignment. A cooperative rebalance is cheap.
                         boolean unseen = joined.skipAssignment() && assignor == Assignor.COOPERATIVE_STICKY;
                         handleSyncResponse(answer);
                         if (phase == Phase.MEMBER && (unseen || (comesBack && !coversSubscription(answer)))) {
-                            // It got what it had, whatever it wants now and whatever topics have now (KAFKA-12759,
-                            // KAFKA-13435).
+                            // It got its old assignment, even if its subscription or the topics have changed
+                            // (KAFKA-12759, KAFKA-13435).
                             rejoin("it came back to what was divided before");
                         }
                     }
                 });
     }
 
-    /** What the members get, if it is for this one to say. */
+    /** Computes the group's assignment if this member is the leader. Otherwise the result is empty. */
     private CompletionStage<Map<String, Set<TopicPartition>>> computeAssignment(
             JoinGroupResponse joined, Assignor assignor) {
         if (!joined.leader().equals(joined.memberId())) {
@@ -202,11 +202,11 @@ public final class ClassicMembership implements ConsumerMembership {
         }
         List<MemberSubscription> members =
                 joined.members().stream().map(ConsumerProtocol::member).toList();
-        // A leader that comes back as a static member finds all divided (KIP-814), but has to watch the topics.
+        // A static leader that returns skips the assignment (KIP-814), but must still watch the topics.
         return leader.assign(assignor, members).thenApply(shares -> joined.skipAssignment() ? Map.of() : shares);
     }
 
-    /** Whether the member got something of each of its topics, and of no other. */
+    /** Returns whether the assignment has partitions of every subscribed topic, and of no other topic. */
     private boolean coversSubscription(SyncGroupResponse answer) {
         return ConsumerProtocol.partitions(answer.assignment()).stream()
                 .map(TopicPartition::topic)
@@ -233,10 +233,10 @@ public final class ClassicMembership implements ConsumerMembership {
                 .filter(id -> !before.contains(id))
                 .collect(toMap(id -> id, id -> StartOffset.committed())));
         if (!gone.isEmpty()) {
-            // Only then do others get them.
+            // Other members get the revoked partitions only in the next rebalance.
             ClientLoop.whenDone(givenUp, (nothing, failure) -> rejoin("it has given up partitions"));
         }
-        // What changed while it joined was noticed by nobody.
+        // Changes during the join were ignored.
         checkSubscription();
         checkPartitionCounts();
     }
@@ -254,7 +254,7 @@ public final class ClassicMembership implements ConsumerMembership {
 
     private ClientException toException(ErrorCode error) {
         if (error == ErrorCode.FENCED_INSTANCE_ID) {
-            // Somebody else goes by the same name, and has them.
+            // Another member has taken over the instance id and the partitions.
             reconciler.loseAll();
         }
         return requests.toException(error);
@@ -273,7 +273,7 @@ public final class ClassicMembership implements ConsumerMembership {
         loop.schedule(backoff.pause(failures, loop.random()), () -> join("an earlier attempt failed"));
     }
 
-    /** The group knows this member no more, and may have given its partitions to others. */
+    /** Handles the loss of membership. The group may already have reassigned the partitions. */
     private void resetGeneration(ErrorCode error) {
         String memberId = error == ErrorCode.UNKNOWN_MEMBER_ID ? "" : identity.memberId();
         identity = new Identity(Identity.NONE.generation(), memberId, config.instanceId());
@@ -283,7 +283,7 @@ public final class ClassicMembership implements ConsumerMembership {
     private void scheduleHeartbeat() {
         heartbeat = loop.schedule(config.heartbeatInterval(), () -> {
             scheduleHeartbeat();
-            // Who joins is waited for anyway, and its generation may be over before it knows the next one.
+            // The coordinator waits for a joining member anyway, and that member's generation may be stale.
             if (phase != Phase.JOINING && identity.generation() >= 0) {
                 Identity asked = identity;
                 ClientLoop.whenDone(requests.heartbeat(asked), (error, failure) -> {
@@ -341,8 +341,8 @@ public final class ClassicMembership implements ConsumerMembership {
     }
 
     /**
-     * Completes when there is a member id to give back, or will be none: the group waits for whoever has one. A coordinator that is
-     * silent for long is not there any more.
+     * Waits for the member id of a pending join, because the group would wait for a member that does not leave. Gives
+     * up after {@link #MEMBER_ID_TIMEOUT}.
      */
     private CompletionStage<Void> awaitMemberId() {
         CompletableFuture<Void> answered = joinCompleted;
@@ -353,7 +353,7 @@ public final class ClassicMembership implements ConsumerMembership {
         return answered.thenRun(late::cancel);
     }
 
-    /** Never fails: without this the group finds out by itself, after a while. */
+    /** Never fails. If the request is lost, the session timeout removes the member. */
     private CompletionStage<Void> sendLeaveGroup() {
         CompletableFuture<Void> gone = new CompletableFuture<>();
         ClientLoop.whenDone(requests.leave(identity), (error, failure) -> {

@@ -21,15 +21,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What members of a group tell each other through the coordinator, which does not read it: the same as Kafka's consumers. */
+/**
+ * Encodes and decodes the subscriptions and assignments that members exchange through the coordinator, in Kafka's
+ * format.
+ */
 public final class ConsumerProtocol {
 
-    /** What coordinators call groups of consumers. */
+    /** The protocol type of consumer groups. */
     static final String TYPE = "consumer";
 
     private ConsumerProtocol() {}
 
-    /** What a member tells the leader. */
+    /** Encodes a member's subscription for the group leader. */
     static byte[] subscription(Set<String> topics, Set<TopicPartition> owned, int generation) {
         ConsumerProtocolSubscription subscription = new ConsumerProtocolSubscription()
                 .setTopics(topics.stream().sorted().toList())
@@ -56,7 +59,7 @@ public final class ConsumerProtocol {
                 subscription.generationId());
     }
 
-    /** What the leader tells a member. */
+    /** Encodes the leader's assignment for one member. */
     public static byte[] assignment(Collection<TopicPartition> partitions) {
         ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment()
                 .setAssignedPartitions(byTopic(partitions).entrySet().stream()
@@ -67,7 +70,7 @@ public final class ConsumerProtocol {
         return bytes(assignment, ConsumerProtocolAssignment.HIGHEST_SUPPORTED_VERSION);
     }
 
-    /** @param assignment empty for a member that the leader did not know of */
+    /** @param assignment empty if the leader did not know the member */
     static Set<TopicPartition> partitions(byte[] assignment) {
         if (assignment.length == 0) {
             return Set.of();
@@ -81,7 +84,7 @@ public final class ConsumerProtocol {
                 .collect(toUnmodifiableSet());
     }
 
-    /** What newer versions have in addition comes behind what is known here. */
+    /** Newer versions only append fields, so they can be read as the highest known version. */
     private static short version(ByteBuf bytes, short highest) {
         return (short) Math.min(MessageReader.readShort(bytes), highest);
     }

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Divides the partitions while its member is the leader of the group. Confined. */
+/** Computes the group's assignment while this member is the group leader. Confined to the client's event loop. */
 final class GroupLeader {
 
     private final ClientMetadata cluster;
     private final ClientLoop loop;
-    /** The partitions of each topic when they were divided last; empty while somebody else leads. */
+    /** The partition count of each topic at the last assignment; empty while another member leads. */
     private Map<String, Integer> assignedCounts = Map.of();
 
     GroupLeader(ClientMetadata cluster, ClientLoop loop) {
@@ -27,7 +27,7 @@ final class GroupLeader {
         this.loop = loop;
     }
 
-    /** Completes with what each member gets, by its id, once it is known which partitions there are. */
+    /** Waits for the topics' metadata, and completes with the partitions of each member id. */
     CompletionStage<Map<String, Set<TopicPartition>>> assign(Assignor assignor, List<MemberSubscription> members) {
         Set<String> topics =
                 members.stream().flatMap(member -> member.topics().stream()).collect(toUnmodifiableSet());
@@ -41,11 +41,11 @@ final class GroupLeader {
         });
     }
 
-    /** Completes when the cluster has said something of each of them, be it that there is no such topic. */
+    /** Completes when the cluster has described each topic or returned an error for it. */
     private CompletionStage<Void> awaitMetadata(Set<String> topics) {
         CompletableFuture<Void> told = new CompletableFuture<>();
         Runnable check = () -> {
-            // All are looked up, so that they are asked for together.
+            // Look up all topics without short-circuiting, so that one request covers them.
             if (topics.stream().filter(cluster::isResolved).count() == topics.size()) {
                 told.complete(null);
             }
@@ -55,7 +55,7 @@ final class GroupLeader {
         return told.thenRun(() -> cluster.removeListener(check));
     }
 
-    /** 0 for a topic that does not exist. */
+    /** A topic that does not exist has 0 partitions. */
     private Map<String, Integer> partitionCounts(Set<String> topics) {
         Map<String, Integer> counts = new HashMap<>();
         topics.forEach(name -> {
@@ -65,12 +65,12 @@ final class GroupLeader {
         return counts;
     }
 
-    /** Whether the topics have other partitions than when they were divided here, so that the group has to do it again. */
+    /** Returns whether a partition count has changed since the last assignment, which requires a rebalance. */
     boolean isOutdated() {
         return !partitionCounts(assignedCounts.keySet()).equals(assignedCounts);
     }
 
-    /** Somebody else leads. */
+    /** Called when another member leads. */
     void resign() {
         assignedCounts = Map.of();
     }

@@ -27,10 +27,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** What a member asks its group's coordinator; each request once. Confined. */
+/** Builds and sends a member's requests to the coordinator, without retries. Confined to the client's event loop. */
 public final class GroupRequests {
 
-    /** For the coordinator to tell all members after it has waited for them. */
+    /** The time that the coordinator gets to respond after the rebalance timeout. */
     private static final Duration JOIN_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
     private final GroupConfig config;
@@ -40,8 +40,8 @@ public final class GroupRequests {
     private final ConnectionTag joinTag;
 
     /**
-     * @param lane for what is answered soon
-     * @param joining for the rest: a coordinator answers who joins when all others have joined, too
+     * @param lane for requests that get a prompt response
+     * @param joining for JoinGroup and SyncGroup, which wait for the other members
      */
     public GroupRequests(
             GroupConfig config,
@@ -56,7 +56,7 @@ public final class GroupRequests {
         this.joinTag = joining;
     }
 
-    /** @param owned the partitions that it keeps meanwhile */
+    /** @param owned the partitions that the member keeps during the rebalance */
     CompletionStage<JoinGroupResponse> join(
             Identity identity, Set<String> topics, Set<TopicPartition> owned, String reason) {
         byte[] subscription = ConsumerProtocol.subscription(topics, owned, identity.generation());
@@ -81,7 +81,7 @@ public final class GroupRequests {
         return limit.compareTo(client.requestTimeout()) > 0 ? limit : client.requestTimeout();
     }
 
-    /** @param shares the partitions of each member; empty unless this one is the leader */
+    /** @param shares the partitions of each member; empty unless this member is the leader */
     CompletionStage<SyncGroupResponse> sync(
             Identity identity, Assignor assignor, Map<String, Set<TopicPartition>> shares) {
         SyncGroupRequest request = new SyncGroupRequest()

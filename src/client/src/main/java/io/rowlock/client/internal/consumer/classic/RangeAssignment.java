@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Divides each topic for itself, in neighbouring partitions: the same as Kafka's RangeAssignor. */
+/** Assigns each topic separately, in contiguous ranges, like Kafka's {@code RangeAssignor}. */
 final class RangeAssignment {
 
     private RangeAssignment() {}
 
-    /** @param partitionCounts of each topic that exists */
+    /** @param partitionCounts the partition count of each topic */
     static Map<String, Set<TopicPartition>> assign(
             List<MemberSubscription> members, Map<String, Integer> partitionCounts) {
         Map<String, Set<TopicPartition>> assignment = new HashMap<>();

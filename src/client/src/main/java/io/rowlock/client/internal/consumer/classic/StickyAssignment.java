@@ -12,14 +12,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Divides partitions evenly, and has everybody keep what need not move (KIP-429). What moves is given to nobody at first: its owner
- * gives it up, the group rebalances again, and then the new owner gets it. Used by one thread.
+ * Assigns partitions evenly, and moves as few as possible (KIP-429).
+ *
+ * <p>A partition that moves is first left unassigned. Its owner revokes it, and a second rebalance gives it to the new
+ * owner. Not thread-safe.
  */
 final class StickyAssignment {
 
     private final Map<String, List<MemberSubscription>> subscribers = new HashMap<>();
     private final Map<String, Set<TopicPartition>> assignments = new HashMap<>();
-    /** The members that have them by this plan. */
+    /** The planned owner of each partition. */
     private final Map<TopicPartition, MemberSubscription> owners = new HashMap<>();
 
     private StickyAssignment(List<MemberSubscription> members, Set<String> topics) {
@@ -32,7 +34,7 @@ final class StickyAssignment {
                         .toList()));
     }
 
-    /** @param partitionCounts of each topic that exists */
+    /** @param partitionCounts the partition count of each topic */
     static Map<String, Set<TopicPartition>> assign(
             List<MemberSubscription> members, Map<String, Integer> partitionCounts) {
         StickyAssignment plan = new StickyAssignment(members, partitionCounts.keySet());
@@ -61,7 +63,7 @@ final class StickyAssignment {
         return assignments.getOrDefault(member.id(), new HashSet<>());
     }
 
-    /** Whoever got a partition last keeps it: a former owner may not know yet that it was lost. */
+    /** The claim with the latest generation wins: a former owner may not know that it lost the partition. */
     private void keepOwned(List<TopicPartition> partitions, List<MemberSubscription> members) {
         Map<TopicPartition, MemberSubscription> before = members.stream()
                 .sorted(Comparator.comparingInt(MemberSubscription::generation))
@@ -94,7 +96,7 @@ final class StickyAssignment {
         return least;
     }
 
-    /** Each move makes the shares more equal, so that there is a last one. */
+    /** Terminates, because every move reduces the imbalance. */
     private void balance(List<TopicPartition> partitions) {
         boolean moved = true;
         while (moved) {
@@ -110,7 +112,7 @@ final class StickyAssignment {
         }
     }
 
-    /** Nobody gets what another member has yet. */
+    /** Leaves a partition unassigned while another member still owns it. */
     private void withholdMoving(List<MemberSubscription> members) {
         for (MemberSubscription member : members) {
             for (TopicPartition partition : member.owned()) {

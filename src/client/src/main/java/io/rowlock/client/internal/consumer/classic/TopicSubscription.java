@@ -12,7 +12,10 @@ import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.Set;
 
-/** The topics that a member of a group wants, also when new ones come to match its pattern. Confined. */
+/**
+ * Tracks the topics that a group member subscribes to, including new topics that match its pattern. Confined to the
+ * client's event loop.
+ */
 final class TopicSubscription {
 
     private final Subscription subscription;
@@ -28,7 +31,9 @@ final class TopicSubscription {
     private Scheduler.Timer next = () -> false;
     private boolean closed;
 
-    /** @param changed run when they are known, and whenever they are others; not within a method of this class */
+    /**
+     * @param changed runs when the topics are first known and whenever they change; never within a method of this class
+     */
     TopicSubscription(
             Subscription subscription, ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable changed) {
         this.subscription = subscription;
