@@ -9,7 +9,7 @@ import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.CallerLoopScheduler;
-import io.rowlock.net.EventLoops;
+import io.rowlock.net.VertxInternals;
 import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.CallerRunsOwner;
 import io.rowlock.ports.OwnerExecutor;
@@ -79,8 +79,8 @@ public final class RunningBroker {
     private RunningBroker(Broker.Config config, Broker.Ports ports, Dependencies world, List<Address> clients) {
         this.dependencies = world;
         BrokerThreads workers = threads(config, gate.guard(new CallerLoopScheduler(world.vertx(), ports.scheduler())));
-        this.watch =
-                new ThreadWatchdog(ports.clock(), ports.scheduler(), EventLoops.of(world.vertx()), workers.owners());
+        this.watch = new ThreadWatchdog(
+                ports.clock(), ports.scheduler(), VertxInternals.eventLoops(world.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
                 new Broker.Ports(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),

@@ -9,17 +9,7 @@ public enum Acks {
      * All in-sync replicas have the record ({@code acks=all}). Only this mode is idempotent: a retry never writes a
      * duplicate.
      */
-    ALL(-1),
+    ALL,
     /** The leader has the record ({@code acks=1}). The record is lost if the leader fails before it is replicated. */
-    LEADER(1);
-
-    private final short code;
-
-    Acks(int code) {
-        this.code = (short) code;
-    }
-
-    public short code() {
-        return code;
-    }
+    LEADER
 }

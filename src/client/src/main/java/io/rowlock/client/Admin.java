@@ -36,7 +36,7 @@ public final class Admin {
     private final OffsetLookup offsets;
     private final RetryPolicy retries;
 
-    public Admin(ClientConfig config, ClientMetadata cluster, ClientLoop loop) {
+    Admin(ClientConfig config, ClientMetadata cluster, ClientLoop loop) {
         this.loop = loop;
         this.topics = new TopicCatalog(config, cluster);
         this.offsets = new OffsetLookup(config, cluster, IsolationLevel.READ_UNCOMMITTED);

@@ -40,8 +40,8 @@ public enum Assignor {
                         "there is no assignor '" + name + "': it is one of range and cooperative-sticky"));
     }
 
-    /** On the wire. */
-    public String protocolName() {
+    /** Returns the name in JoinGroup and SyncGroup requests. */
+    String protocolName() {
         return protocolName;
     }
 }

@@ -117,8 +117,4 @@ public record ClientConfig(
                 retryBackoffMax,
                 allowed);
     }
-
-    public List<BrokerAddress> bootstrap() {
-        return bootstrapServers.stream().map(BrokerAddress::parse).toList();
-    }
 }

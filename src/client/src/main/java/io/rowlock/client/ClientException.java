@@ -7,11 +7,11 @@ public class ClientException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public ClientException(String message, @Nullable Throwable cause) {
+    ClientException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
-    public ClientException(String message) {
+    ClientException(String message) {
         this(message, null);
     }
 }

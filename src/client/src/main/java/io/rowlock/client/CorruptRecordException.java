@@ -11,7 +11,7 @@ public final class CorruptRecordException extends ClientException {
     private final transient TopicPartition partition;
     private final long offset;
 
-    public CorruptRecordException(TopicPartition partition, long offset, String what) {
+    CorruptRecordException(TopicPartition partition, long offset, String what) {
         super(partition + " cannot be read from offset " + offset + " on: " + what);
         this.partition = partition;
         this.offset = offset;

@@ -73,9 +73,4 @@ public record GroupConfig(
     public GroupConfig withRebalanceTimeout(Duration timeout) {
         return new GroupConfig(id, instanceId, assignors, sessionTimeout, heartbeatInterval, timeout);
     }
-
-    /** Whether all partitions that do not move stay. */
-    public boolean isCooperative() {
-        return assignors.equals(List.of(Assignor.COOPERATIVE_STICKY));
-    }
 }

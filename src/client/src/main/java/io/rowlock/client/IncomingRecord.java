@@ -16,7 +16,7 @@ public final class IncomingRecord {
     private final byte @Nullable [] value;
     private final List<RecordHeader> headers;
 
-    public IncomingRecord(
+    IncomingRecord(
             TopicPartition partition,
             long offset,
             int leaderEpoch,

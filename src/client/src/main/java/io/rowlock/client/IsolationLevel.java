@@ -5,15 +5,9 @@ import java.util.Locale;
 /** Selects the transactional records that a consumer reads: Kafka's {@code isolation.level}. */
 public enum IsolationLevel {
     /** Reads all records, including those of aborted and open transactions. */
-    READ_UNCOMMITTED(0),
+    READ_UNCOMMITTED,
     /** Skips the records of aborted transactions, and stops before the first open transaction. */
-    READ_COMMITTED(1);
-
-    private final byte code;
-
-    IsolationLevel(int code) {
-        this.code = (byte) code;
-    }
+    READ_COMMITTED;
 
     /**
      * Returns the level with the given name, ignoring case.
@@ -28,10 +22,5 @@ public enum IsolationLevel {
             throw new IllegalArgumentException(
                     "isolation.level must be read_uncommitted or read_committed, not '" + name + "'", e);
         }
-    }
-
-    /** On the wire. */
-    public byte code() {
-        return code;
     }
 }

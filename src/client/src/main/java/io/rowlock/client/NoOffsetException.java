@@ -9,7 +9,7 @@ public final class NoOffsetException extends ClientException {
 
     private final transient Set<TopicPartition> partitions;
 
-    public NoOffsetException(Set<TopicPartition> partitions, String why) {
+    NoOffsetException(Set<TopicPartition> partitions, String why) {
         super("there is no offset to read " + partitions + " from: " + why);
         this.partitions = Set.copyOf(partitions);
     }

@@ -12,7 +12,7 @@ public final class NotAssignedException extends ClientException {
 
     private final transient Set<TopicPartition> partitions;
 
-    public NotAssignedException(Set<TopicPartition> partitions) {
+    NotAssignedException(Set<TopicPartition> partitions) {
         super("this consumer has not, or no longer, " + partitions + ": nothing can be committed for them");
         this.partitions = Set.copyOf(partitions);
     }

@@ -1,7 +1,6 @@
 package io.rowlock.client;
 
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects where a consumer starts when there is no committed offset, or the offset is out of range: Kafka's
@@ -26,14 +25,5 @@ public enum OffsetReset {
             throw new IllegalArgumentException(
                     "auto.offset.reset must be earliest, latest or none, not '" + name + "'", e);
         }
-    }
-
-    /** Null for nowhere. */
-    public @Nullable StartOffset start() {
-        return switch (this) {
-            case EARLIEST -> StartOffset.earliest();
-            case LATEST -> StartOffset.latest();
-            case NONE -> null;
-        };
     }
 }

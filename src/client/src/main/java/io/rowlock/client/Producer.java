@@ -16,7 +16,7 @@ public final class Producer {
 
     private final Sender sender;
 
-    public Producer(Sender sender) {
+    Producer(Sender sender) {
         this.sender = sender;
     }
 

@@ -68,9 +68,4 @@ public record ProducerConfig(
     public ProducerConfig withDeliveryTimeout(Duration timeout) {
         return new ProducerConfig(acks, compression, batchBytesMax, recordBytesMax, bufferBytes, timeout);
     }
-
-    /** Whether brokers are to recognize what they have already. */
-    public boolean isIdempotent() {
-        return acks == Acks.ALL;
-    }
 }

@@ -9,7 +9,7 @@ public final class RefusedException extends ClientException {
 
     private final ErrorCode errorCode;
 
-    public RefusedException(ErrorCode errorCode, String message) {
+    RefusedException(ErrorCode errorCode, String message) {
         super(message);
         this.errorCode = errorCode;
     }

@@ -1,7 +1,9 @@
 package io.rowlock.client;
 
 import io.netty.channel.EventLoop;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.consumer.StartSpec;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.ConnectionPool;
@@ -12,18 +14,23 @@ import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.EventLoopScheduler;
 import io.rowlock.net.MemoryBudget;
+import io.rowlock.net.VertxInternals;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.record.TimestampType;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.ContextInternal;
-import io.vertx.core.impl.VertxInternal;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point of the reactive client. Its producers, consumers and admin clients share the connections and metadata
@@ -44,6 +51,10 @@ public final class RowlockClient {
     private static final long RESPONSE_BUDGET_BYTES = 64 << 20;
     private static final int LOG_LINES_MAX = 20;
     private static final Duration LOG_LINES_PERIOD = Duration.ofMinutes(1);
+
+    static {
+        ApiAccess.install(new Access());
+    }
 
     private final ClientConfig config;
     private final ClientLoop loop;
@@ -68,8 +79,8 @@ public final class RowlockClient {
                         server);
             }
         }
-        ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-        EventLoop eventLoop = context.nettyEventLoop();
+        Context context = VertxInternals.newEventLoopContext(vertx);
+        EventLoop eventLoop = VertxInternals.eventLoop(context);
         Clock clock = new SystemClock();
         ClientLoop loop = new ClientLoop(
                 task -> context.runOnContext(any -> task.run()),
@@ -77,8 +88,7 @@ public final class RowlockClient {
                 new EventLoopScheduler(eventLoop),
                 clock,
                 new SystemRandom());
-        return new RowlockClient(
-                config, loop, new TcpPeerNetwork(vertx, resources(clock), config.clientId(), config.inProcess()));
+        return new RowlockClient(config, loop, new TcpPeerNetwork(vertx, resources(clock), config.clientId()));
     }
 
     private static Object run(Runnable task) {
@@ -111,6 +121,7 @@ public final class RowlockClient {
         return new Consumer(consumerConfig, subscription, listener, config, cluster, loop);
     }
 
+    /** Creates an admin client. It needs no closing. */
     public Admin admin() {
         return new Admin(config, cluster, loop);
     }
@@ -146,5 +157,61 @@ public final class RowlockClient {
             });
             return closed;
         });
+    }
+
+    private static final class Access extends ApiAccess {
+        @Override
+        public ClientException failure(String message, @Nullable Throwable cause) {
+            return new ClientException(message, cause);
+        }
+
+        @Override
+        public RefusedException refused(ErrorCode error, String message) {
+            return new RefusedException(error, message);
+        }
+
+        @Override
+        public TimedOutException timedOut(String message, @Nullable Throwable cause) {
+            return new TimedOutException(message, cause);
+        }
+
+        @Override
+        public CorruptRecordException corruptRecord(TopicPartition partition, long offset, String reason) {
+            return new CorruptRecordException(partition, offset, reason);
+        }
+
+        @Override
+        public NoOffsetException noOffset(Set<TopicPartition> partitions, String reason) {
+            return new NoOffsetException(partitions, reason);
+        }
+
+        @Override
+        public NotAssignedException notAssigned(Set<TopicPartition> partitions) {
+            return new NotAssignedException(partitions);
+        }
+
+        @Override
+        public IncomingRecord incomingRecord(
+                TopicPartition partition,
+                long offset,
+                int leaderEpoch,
+                long timestampMillis,
+                TimestampType timestampType,
+                byte @Nullable [] key,
+                byte @Nullable [] value,
+                List<RecordHeader> headers) {
+            return new IncomingRecord(
+                    partition, offset, leaderEpoch, timestampMillis, timestampType, key, value, headers);
+        }
+
+        @Override
+        public StartSpec spec(StartOffset start) {
+            return start.spec();
+        }
+
+        @Override
+        public String protocolName(Assignor assignor) {
+            return assignor.protocolName();
+        }
     }
 }

@@ -1,28 +1,20 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.consumer.StartSpec;
+import io.rowlock.client.internal.consumer.StartSpec.Kind;
 import io.rowlock.client.internal.metadata.OffsetLookup;
 
 /** The position at which a consumer starts to read a partition. Immutable. */
 public final class StartOffset {
 
-    /** The meaning of {@link #value}. */
-    public enum Kind {
-        OFFSET,
-        /** As in ListOffsets: milliseconds, {@link OffsetLookup#EARLIEST} or {@link OffsetLookup#LATEST}. */
-        TIMESTAMP,
-        COMMITTED
-    }
-
     private static final StartOffset EARLIEST = new StartOffset(Kind.TIMESTAMP, OffsetLookup.EARLIEST);
     private static final StartOffset LATEST = new StartOffset(Kind.TIMESTAMP, OffsetLookup.LATEST);
     private static final StartOffset COMMITTED = new StartOffset(Kind.COMMITTED, 0);
 
-    private final Kind kind;
-    private final long value;
+    private final StartSpec spec;
 
     private StartOffset(Kind kind, long value) {
-        this.kind = kind;
-        this.value = value;
+        this.spec = new StartSpec(kind, value);
     }
 
     /** Starts at the first available record. */
@@ -59,12 +51,7 @@ public final class StartOffset {
         return COMMITTED;
     }
 
-    public Kind kind() {
-        return kind;
-    }
-
-    /** An offset or a timestamp. */
-    public long value() {
-        return value;
+    StartSpec spec() {
+        return spec;
     }
 }

@@ -51,12 +51,7 @@ public sealed interface Subscription {
     record Topics(Set<String> names) implements Subscription {}
 
     /** A subscription by pattern. See {@link #matching(Pattern, Set)}. */
-    record Matching(Pattern pattern, Set<String> except) implements Subscription {
-
-        public boolean has(String topic) {
-            return pattern.matcher(topic).matches() && !except.contains(topic);
-        }
-    }
+    record Matching(Pattern pattern, Set<String> except) implements Subscription {}
 
     /** A manual assignment. See {@link #partitions}. */
     record Partitions(Map<TopicPartition, StartOffset> starts) implements Subscription {}

@@ -7,7 +7,7 @@ public final class TimedOutException extends ClientException {
 
     private static final long serialVersionUID = 1L;
 
-    public TimedOutException(String message, @Nullable Throwable cause) {
+    TimedOutException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

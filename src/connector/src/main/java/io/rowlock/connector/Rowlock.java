@@ -58,7 +58,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "boolean",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "true",
-        description = "Whether a broker in the same process, such as a test's, is reached without a socket")
+        description = "Has no effect: the connector always connects over TCP")
 @ConnectorAttribute(
         name = "health-enabled",
         type = "boolean",

@@ -4,7 +4,6 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.EventExecutorGroup;
 import io.rowlock.ports.Scheduler;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.VertxInternal;
 import java.time.Duration;
 
 /**
@@ -16,10 +15,10 @@ public final class CallerLoopScheduler implements Scheduler {
     private final EventExecutorGroup loops;
     private final Scheduler fallback;
 
-    /** @param others schedules the timers of callers that are not on an event loop of {@code vertx} */
-    public CallerLoopScheduler(Vertx vertx, Scheduler others) {
-        this.loops = ((VertxInternal) vertx).getEventLoopGroup();
-        this.fallback = others;
+    /** @param fallback schedules the timers of callers that are not on an event loop of {@code vertx} */
+    public CallerLoopScheduler(Vertx vertx, Scheduler fallback) {
+        this.loops = VertxInternals.eventLoopGroup(vertx);
+        this.fallback = fallback;
     }
 
     @Override

@@ -29,7 +29,7 @@ class CallerLoopSchedulerTest {
 
     @Test
     void anEventLoopCountsItsOwnMoments() throws Exception {
-        for (Executor loop : EventLoops.of(vertx)) {
+        for (Executor loop : VertxInternals.eventLoops(vertx)) {
             CompletableFuture<Thread> ran = new CompletableFuture<>();
             CompletableFuture<Thread> caller = new CompletableFuture<>();
             loop.execute(() -> {

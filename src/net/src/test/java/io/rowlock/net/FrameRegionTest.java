@@ -11,6 +11,7 @@ import io.rowlock.protocol.Records;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class FrameRegionTest {
     private final Random random = new Random(1);
     private final PooledByteBufAllocator pool = TestSupport.pool();
     private final byte[] content = new byte[3 * COPIED];
-    private final BytePipe socket = new BytePipe();
+    private final BoundedSocket socket = new BoundedSocket();
     private FileChannel file;
 
     @BeforeEach
@@ -39,6 +40,7 @@ class FrameRegionTest {
     @AfterEach
     void nothingIsLeft() throws IOException {
         file.close();
+        socket.close();
         assertThat(pool.pinnedDirectMemory()).isZero();
     }
 
@@ -64,7 +66,7 @@ class FrameRegionTest {
     void everyByteLeavesOnceHoweverLittleTheSocketTakes() throws IOException {
         int[] sizes = {1, 40, 5_000, COPIED - 1, COPIED, COPIED + 1, 3 * COPIED};
         List<Records> pieces = new ArrayList<>();
-        ByteBuf expected = Unpooled.buffer().writeZero(socket.write(ByteBuffer.allocate(BytePipe.CAPACITY)));
+        ByteBuf expected = Unpooled.buffer().writeZero(socket.write(ByteBuffer.allocate(BoundedSocket.CAPACITY)));
         for (int i = 0; i < 300; i++) {
             int size = sizes[random.nextInt(sizes.length)];
             pieces.add(random.nextBoolean() ? inFile(size) : inMemory(size));
@@ -79,6 +81,37 @@ class FrameRegionTest {
         }
         assertThat(frame.transferred()).isEqualTo(frame.count());
         frame.release();
+    }
+
+    /** A socket's send buffer: a write takes only what fits. */
+    private static final class BoundedSocket implements WritableByteChannel {
+        static final int CAPACITY = 256 * 1024;
+
+        private final ByteBuf unread = Unpooled.buffer(CAPACITY, CAPACITY);
+
+        @Override
+        public int write(ByteBuffer source) {
+            int taken = Math.min(source.remaining(), unread.discardReadBytes().writableBytes());
+            unread.writeBytes(source.slice(source.position(), taken));
+            source.position(source.position() + taken);
+            return taken;
+        }
+
+        int read(ByteBuf target) {
+            int given = Math.min(target.writableBytes(), unread.readableBytes());
+            target.writeBytes(unread, given);
+            return given;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return unread.refCnt() > 0;
+        }
+
+        @Override
+        public void close() {
+            unread.release();
+        }
     }
 
     private Records inFile(int bytes) {

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.rowlock.net.VertxInternals;
 
 /** The house's rules, over every class of every module that ends up in a node. */
 @AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.WhatRunsInANode.class)
@@ -59,6 +60,15 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..", "kafka..")
             .because("internal packages of kafka-clients move between releases, and users bring versions of their own");
+
+    @ArchTest
+    static final ArchRule onlyTheAdapterUsesVertxInternals = noClasses()
+            .that()
+            .doNotBelongToAnyOf(VertxInternals.class)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.vertx..impl..", "io.vertx..internal..")
+            .because("they can change in any Vert.x release");
 
     @ArchTest
     static final ArchRule timeChanceAndFilesComeThroughPorts = noClasses()

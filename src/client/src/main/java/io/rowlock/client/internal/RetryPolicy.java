@@ -51,7 +51,7 @@ public final class RetryPolicy {
             } else {
                 Duration pause = backoff.pause(number, loop.random());
                 if (loop.now() + pause.toNanos() - deadlineNanos > 0) {
-                    outcome.completeExceptionally(new TimedOutException(late + failure.getMessage(), failure));
+                    outcome.completeExceptionally(ApiAccess.get().timedOut(late + failure.getMessage(), failure));
                 } else {
                     loop.schedule(pause, () -> attempt(outcome, deadlineNanos, late, attempt, number + 1));
                 }

@@ -65,12 +65,12 @@ public final class FakeBroker implements PeerNetwork {
     public final Map<ApiKey, UnaryOperator<ApiMessage>> others = new EnumMap<>(ApiKey.class);
 
     /** All brokers, by their ids, as this one says. */
-    final Map<Integer, String> hosts = new HashMap<>(Map.of(1, "broker"));
+    public final Map<Integer, String> hosts = new HashMap<>(Map.of(1, "broker"));
 
     /** Who leads all partitions, as this one says. */
-    int leader = 1;
+    public int leader = 1;
 
-    int leaderEpoch;
+    public int leaderEpoch;
 
     private final List<CompletableFuture<Void>> connections = new ArrayList<>();
 

@@ -1,11 +1,10 @@
 package io.rowlock.connector.support;
 
+import io.rowlock.net.VertxInternals;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.providers.locals.LocalContextMetadata;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.ContextInternal;
-import io.vertx.core.impl.VertxInternal;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -18,15 +17,15 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  */
 public final class ChannelContext implements Executor {
 
-    private final ContextInternal loop;
+    private final Context loop;
 
     public ChannelContext(Vertx vertx) {
-        loop = ((VertxInternal) vertx).createEventLoopContext();
+        loop = VertxInternals.newEventLoopContext(vertx);
     }
 
     /** For the local data of one message. */
     public LocalContextMetadata newContext() {
-        return new LocalContextMetadata(loop.duplicate());
+        return new LocalContextMetadata(VertxInternals.duplicate(loop));
     }
 
     @Override

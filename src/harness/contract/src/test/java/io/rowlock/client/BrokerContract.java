@@ -48,11 +48,6 @@ abstract class BrokerContract {
     /** The broker that the contract is with. */
     abstract TestServer start(Path home);
 
-    /** Whether the client may do without a socket where it can. */
-    boolean inProcess() {
-        return true;
-    }
-
     @BeforeAll
     final void startServer(@TempDir Path home) {
         server = start(home);
@@ -67,11 +62,7 @@ abstract class BrokerContract {
     @BeforeEach
     final void connect() {
         topic = "topic-" + UUID.randomUUID();
-        client = RowlockClient.create(
-                vertx,
-                ClientConfig.of(bootstrap())
-                        .withRequestTimeout(Duration.ofSeconds(20))
-                        .withInProcess(inProcess()));
+        client = RowlockClient.create(vertx, ClientConfig.of(bootstrap()).withRequestTimeout(Duration.ofSeconds(20)));
     }
 
     @AfterEach

@@ -1,6 +1,5 @@
 package io.rowlock.net.peer;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -11,13 +10,11 @@ import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
-import io.rowlock.net.InProcessListeners;
 import io.rowlock.net.MemoryBudget;
-import io.rowlock.net.server.TcpServer;
+import io.rowlock.net.VertxInternals;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemErrors;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.VertxInternal;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Opens TCP connections to other nodes, spread over Vert.x's event loops. Thread-safe. */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that closes is heard of by its handler
+@SuppressWarnings("FutureReturnValueIgnored") // the channel's handler sees the close
 public final class TcpPeerNetwork implements PeerNetwork {
     /** The memory budget for partially received responses. A larger response is received alone. */
     private static final long RESPONSE_BUDGET_BYTES = 64 << 20;
@@ -37,11 +34,10 @@ public final class TcpPeerNetwork implements PeerNetwork {
 
     private static final Duration LOG_LINES_PERIOD = Duration.ofMinutes(1);
 
-    private final VertxInternal vertx;
+    private final Vertx vertx;
     private final HostNameResolver names;
     private final ConnectionResources shared;
     private final String clientId;
-    private final boolean inProcess;
     private final SystemErrors errors = SystemErrors.load();
 
     /**
@@ -64,20 +60,18 @@ public final class TcpPeerNetwork implements PeerNetwork {
                                 clock,
                                 LOG_LINES_MAX,
                                 LOG_LINES_PERIOD)),
-                clientId,
-                false);
+                clientId);
     }
 
     /**
      * @param shared the limits on response size, requests in flight and unsent bytes
      * @param clientId the client id in requests
      */
-    public TcpPeerNetwork(Vertx vertx, ConnectionResources shared, String clientId, boolean inProcess) {
-        this.vertx = (VertxInternal) vertx;
-        this.names = new HostNameResolver(this.vertx.getInternalWorkerPool().executor(), InetAddress::getAllByName);
+    public TcpPeerNetwork(Vertx vertx, ConnectionResources shared, String clientId) {
+        this.vertx = vertx;
+        this.names = new HostNameResolver(VertxInternals.internalWorkers(vertx), InetAddress::getAllByName);
         this.shared = shared;
         this.clientId = clientId;
-        this.inProcess = inProcess;
     }
 
     @Override
@@ -93,18 +87,9 @@ public final class TcpPeerNetwork implements PeerNetwork {
     }
 
     private void open(String host, int port, Duration limit, CompletableFuture<PeerConnection> connected) {
-        EventLoop loop = vertx.createEventLoopContext().nettyEventLoop();
+        EventLoop loop = VertxInternals.eventLoop(VertxInternals.newEventLoopContext(vertx));
         ConnectAttempt opening = new ConnectAttempt(host + ":" + port);
-        TcpServer here = inProcess ? InProcessListeners.at(host, port) : null;
-        Channel end = here == null ? null : here.connect(loop);
-        if (end != null) {
-            end.pipeline().addLast(opening);
-            loop.register(end).addListener(registered -> opening.done((ChannelFuture) registered, connected));
-            return;
-        }
-        ChannelFuture attempt = new Bootstrap()
-                .group(loop)
-                .channelFactory(vertx.transport().channelFactory(false))
+        ChannelFuture attempt = VertxInternals.clientBootstrap(vertx, loop)
                 .resolver(names)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(Integer.MAX_VALUE, limit.toMillis()))
                 .option(ChannelOption.TCP_NODELAY, true)

@@ -9,14 +9,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.rowlock.net.ConnectionResources;
-import io.rowlock.net.InProcessChannel;
-import io.rowlock.net.InProcessListeners;
+import io.rowlock.net.VertxInternals;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.net.NetServerOptions;
-import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.impl.AsyncResolveConnectHelper;
-import io.vertx.core.net.impl.VertxEventLoopGroup;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
@@ -35,19 +30,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Uses Netty directly, on the event loops of Vert.x. A Vert.x server gives up its event loops before it closes its socket, and
  * logs a stack trace for each connection that arrives in between.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing a channel is heard of by its close future
+@SuppressWarnings("FutureReturnValueIgnored") // a channel's close future reports the close
 public final class TcpServer {
     /** The interval at which unused memory is reclaimed while connections wait for the budget. */
     private static final long RECLAIM_INTERVAL_MS = 500;
 
-    private final VertxInternal vertx;
+    private final Vertx vertx;
     private final Settings settings;
     private final ConnectionResources shared;
     private final Function<ServerConnection, RequestHandler> handlers;
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
-    /** 0 until there is one. */
-    private volatile int port;
 
     private volatile @Nullable Channel listening;
     private volatile boolean stopping;
@@ -78,7 +71,7 @@ public final class TcpServer {
             Settings settings,
             ConnectionResources shared,
             Function<ServerConnection, RequestHandler> handlers) {
-        this.vertx = (VertxInternal) vertx;
+        this.vertx = vertx;
         this.settings = settings;
         this.shared = shared;
         this.handlers = handlers;
@@ -87,16 +80,13 @@ public final class TcpServer {
     /** Starts listening. Call it once. Completes with the port, or fails with a {@link ListenException}. */
     public CompletionStage<Integer> start() {
         CompletableFuture<Integer> started = new CompletableFuture<>();
-        Future<Channel> binding = AsyncResolveConnectHelper.doBind(
-                vertx, SocketAddress.inetSocketAddress(settings.port(), settings.host()), bootstrap());
+        Future<Channel> binding = VertxInternals.bind(vertx, bootstrap(), settings.host(), settings.port());
         shared.budget().watch(memoryWatcher);
         binding.addListener(done -> {
             if (binding.isSuccess()) {
                 Channel channel = binding.getNow();
                 listening = channel;
-                port = ((InetSocketAddress) channel.localAddress()).getPort();
-                InProcessListeners.add(settings.host(), port, this);
-                started.complete(port);
+                started.complete(((InetSocketAddress) channel.localAddress()).getPort());
             } else {
                 shared.budget().unwatch(memoryWatcher);
                 started.completeExceptionally(new ListenException(settings.host(), settings.port(), binding.cause()));
@@ -106,21 +96,14 @@ public final class TcpServer {
     }
 
     private ServerBootstrap bootstrap() {
-        VertxEventLoopGroup loops = new VertxEventLoopGroup();
-        for (int i = 0; i < settings.eventLoops(); i++) {
-            loops.addWorker(vertx.getEventLoopGroup().next());
-        }
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(vertx.getAcceptorEventLoopGroup(), loops)
-                .childOption(ChannelOption.ALLOCATOR, shared.allocator())
-                .childHandler(initializer());
         NetServerOptions options = new NetServerOptions()
                 .setAcceptBacklog(settings.backlog())
                 .setTcpNoDelay(true)
                 .setTcpKeepAlive(true)
                 .setReuseAddress(true);
-        vertx.transport().configure(options, false, bootstrap);
-        return bootstrap;
+        return VertxInternals.serverBootstrap(vertx, settings.eventLoops(), options)
+                .childOption(ChannelOption.ALLOCATOR, shared.allocator())
+                .childHandler(initializer());
     }
 
     private ChannelInitializer<Channel> initializer() {
@@ -130,21 +113,6 @@ public final class TcpServer {
                 connected(channel);
             }
         };
-    }
-
-    /**
-     * A connection from within this process, which counts and is served as any other. Returns the end of whoever asks for it, to be
-     * registered with {@code askingLoop}; null if the event loops of this server are gone.
-     */
-    public @Nullable Channel connect(EventLoop askingLoop) {
-        EventLoop loop = vertx.createEventLoopContext().nettyEventLoop();
-        if (loop.isShuttingDown()) {
-            return null;
-        }
-        InProcessChannel asking = new InProcessChannel(askingLoop, loop);
-        asking.other().pipeline().addLast(initializer());
-        loop.register(asking.other());
-        return asking;
     }
 
     private void connected(Channel channel) {
@@ -209,7 +177,6 @@ public final class TcpServer {
      */
     public CompletionStage<Void> stop(Duration limit) {
         stopping = true;
-        InProcessListeners.remove(settings.host(), port, this);
         for (ServerConnection connection : connections) {
             connection.loop().execute(connection::drain);
         }
@@ -244,7 +211,7 @@ public final class TcpServer {
 
     /** A closed socket that is registered with a selector is released only at the next select. */
     private void whenPortIsFree(Runnable task) {
-        EventLoop acceptor = vertx.getAcceptorEventLoopGroup().next();
+        EventLoop acceptor = VertxInternals.acceptorLoop(vertx);
         acceptor.execute(() -> acceptor.schedule(task, 1, TimeUnit.MILLISECONDS));
     }
 }

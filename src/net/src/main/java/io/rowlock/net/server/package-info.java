@@ -1,4 +1,4 @@
-/** TODO */
+/** The server side of Kafka connections: listeners, request dispatch and ordered responses. */
 @NullMarked
 package io.rowlock.net.server;
 

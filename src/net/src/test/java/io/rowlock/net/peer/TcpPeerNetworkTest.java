@@ -10,6 +10,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.MemoryBudget;
 import io.rowlock.net.TestSupport;
+import io.rowlock.net.VertxInternals;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
@@ -81,7 +82,7 @@ class TcpPeerNetworkTest {
     }
 
     private TcpPeerNetwork network(ConnectionLimits limits) {
-        return new TcpPeerNetwork(vertx, TestSupport.resources(limits, budget, pool), "node 7", false);
+        return new TcpPeerNetwork(vertx, TestSupport.resources(limits, budget, pool), "node 7");
     }
 
     private static <T> T await(CompletionStage<T> stage) throws Exception {
@@ -457,7 +458,7 @@ class TcpPeerNetworkTest {
     }
 
     private void vertxTurn() throws Exception {
-        for (var loop : ((io.vertx.core.impl.VertxInternal) vertx).getEventLoopGroup()) {
+        for (var loop : VertxInternals.eventLoopGroup(vertx)) {
             loop.submit(() -> {}).get();
         }
     }

@@ -14,6 +14,7 @@ import io.rowlock.net.MemoryBudget;
 import io.rowlock.net.TestSupport;
 import io.rowlock.net.TestSupport.Answer;
 import io.rowlock.net.TestSupport.FileRecords;
+import io.rowlock.net.VertxInternals;
 import io.rowlock.protocol.BufferRecords;
 import io.vertx.core.Vertx;
 import java.io.DataInputStream;
@@ -282,7 +283,7 @@ class TcpServerTest {
     }
 
     private void vertxTurn() throws Exception {
-        for (var loop : ((io.vertx.core.impl.VertxInternal) vertx).getEventLoopGroup()) {
+        for (var loop : VertxInternals.eventLoopGroup(vertx)) {
             loop.submit(() -> {}).get();
         }
     }

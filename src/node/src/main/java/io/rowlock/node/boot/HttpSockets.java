@@ -3,7 +3,7 @@ package io.rowlock.node.boot;
 import io.netty.channel.Channel;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.vertx.core.net.impl.ConnectionBase;
+import io.rowlock.net.VertxInternals;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -29,9 +29,9 @@ class HttpSockets {
     }
 
     private void remember(RoutingContext context) {
-        if (context.request().connection() instanceof ConnectionBase connection
-                && connection.channel().parent() != null) {
-            listening.add(connection.channel().parent());
+        Channel socket = VertxInternals.listeningChannel(context.request().connection());
+        if (socket != null) {
+            listening.add(socket);
         }
         context.next();
     }

@@ -8,6 +8,7 @@ import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.RetryPolicy;
 import io.rowlock.client.internal.consumer.classic.ClassicMembership;
@@ -159,7 +160,7 @@ public final class ConsumerLoop {
             return;
         }
         if (cluster.isClosed()) {
-            fail(new ClientException("the client is closed"));
+            fail(ApiAccess.get().failure("the client is closed"));
             return;
         }
         responses.checkTopicIds();

@@ -1,8 +1,7 @@
 package io.rowlock.client.internal.consumer;
 
 import io.rowlock.client.ClientConfig;
-import io.rowlock.client.ClientException;
-import io.rowlock.client.RefusedException;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.network.BrokerAddress;
@@ -95,7 +94,7 @@ public final class CoordinatorClient {
      * Converts a coordinator's error into an exception. If the coordinator has moved, the next request looks it up
      * again. {@code UNKNOWN_SERVER_ERROR} counts as retriable.
      */
-    public ClientException toException(ErrorCode error) {
+    public RuntimeException toException(ErrorCode error) {
         if (error == ErrorCode.NOT_COORDINATOR || error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
             markCoordinatorUnknown();
         }
@@ -104,6 +103,6 @@ public final class CoordinatorClient {
                         || error == ErrorCode.REBALANCE_IN_PROGRESS
                         || error == ErrorCode.UNKNOWN_SERVER_ERROR
                 ? new RetriableClientException(message, null)
-                : new RefusedException(error, message);
+                : ApiAccess.get().refused(error, message);
     }
 }

@@ -3,10 +3,9 @@ package io.rowlock.client.internal.consumer;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.CorruptRecordException;
-import io.rowlock.client.NoOffsetException;
 import io.rowlock.client.OffsetReset;
-import io.rowlock.client.RefusedException;
 import io.rowlock.client.StartOffset;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.LogPosition;
@@ -93,16 +92,17 @@ final class FetchResponseHandler {
             case CORRUPT_MESSAGE ->
                 handleUnreadable(
                         partition,
-                        new CorruptRecordException(
-                                partition.id(),
-                                partition.fetchPosition().offset(),
-                                "the broker finds its log corrupt"));
+                        ApiAccess.get()
+                                .corruptRecord(
+                                        partition.id(),
+                                        partition.fetchPosition().offset(),
+                                        "the broker finds its log corrupt"));
             default -> {
                 if (error.isRetriable() || error == ErrorCode.UNKNOWN_SERVER_ERROR) {
                     retry(partition, applyLeaderHint(partition, data, endpoints));
                 } else {
-                    onFatalError.accept(new RefusedException(
-                            error, partition + " cannot be read: " + error + ", " + error.defaultMessage()));
+                    onFatalError.accept(ApiAccess.get()
+                            .refused(error, partition + " cannot be read: " + error + ", " + error.defaultMessage()));
                 }
             }
         }
@@ -147,7 +147,7 @@ final class FetchResponseHandler {
         long offset = Math.min(parting.endOffset(), partition.position());
         String what = "from offset " + offset + " on, the log does not hold what was read of it: it was truncated";
         if (reset == OffsetReset.NONE) {
-            onFatalError.accept(new NoOffsetException(Set.of(partition.id()), what));
+            onFatalError.accept(ApiAccess.get().noOffset(Set.of(partition.id()), what));
             return;
         }
         LOG.log(System.Logger.Level.WARNING, "Reading {0} again: {1}", partition, what);
@@ -165,12 +165,11 @@ final class FetchResponseHandler {
 
     /** Applies {@code auto.offset.reset}. */
     void resetOffset(AssignedPartition partition, String why) {
-        StartOffset start = reset.start();
-        if (start == null) {
-            onFatalError.accept(new NoOffsetException(Set.of(partition.id()), why));
+        if (reset == OffsetReset.NONE) {
+            onFatalError.accept(ApiAccess.get().noOffset(Set.of(partition.id()), why));
         } else {
             LOG.log(System.Logger.Level.DEBUG, "Reading {0} from the {1} offset: {2}", partition, reset, why);
-            partition.reset(start);
+            partition.reset(reset == OffsetReset.EARLIEST ? StartOffset.earliest() : StartOffset.latest());
             wake.run();
         }
     }
@@ -196,7 +195,7 @@ final class FetchResponseHandler {
     private void handleRecreatedTopic(AssignedPartition partition) {
         String what = "its topic was made anew";
         if (reset == OffsetReset.NONE) {
-            onFatalError.accept(new NoOffsetException(Set.of(partition.id()), what));
+            onFatalError.accept(ApiAccess.get().noOffset(Set.of(partition.id()), what));
             return;
         }
         LOG.log(System.Logger.Level.WARNING, "Reading {0} from its first offset: {1}", partition, what);

@@ -7,6 +7,7 @@ import io.rowlock.client.CorruptRecordException;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.metadata.LogPosition;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.InvalidRecordsException;
@@ -63,10 +64,12 @@ final class FetchedRecords {
                     // Keep the valid batches. This one will be the first in the next response.
                     break;
                 }
-                throw new CorruptRecordException(
-                        partition,
-                        last.offset(),
-                        "a batch has format version " + batch.magic() + " and " + batch.sizeInBytes() + " bytes");
+                throw ApiAccess.get()
+                        .corruptRecord(
+                                partition,
+                                last.offset(),
+                                "a batch has format version " + batch.magic() + " and " + batch.sizeInBytes()
+                                        + " bytes");
             }
             if (batch.sizeInBytes() > received.writerIndex() - index) {
                 break;
@@ -126,7 +129,7 @@ final class FetchedRecords {
     /** Returns the total size of the decoded keys and values. */
     private int read(RecordBatch batch, List<IncomingRecord> into) {
         if (!batch.hasValidCrc()) {
-            throw new CorruptRecordException(partition, next.offset(), "the checksum is not that of the records");
+            throw ApiAccess.get().corruptRecord(partition, next.offset(), "the checksum is not that of the records");
         }
         if (aborted.shouldSkip(batch)) {
             return 0;
@@ -138,19 +141,20 @@ final class FetchedRecords {
                     byte[] key = bytes(reader.key());
                     byte[] value = bytes(reader.value());
                     bytes += (key == null ? 0 : key.length) + (value == null ? 0 : value.length);
-                    into.add(new IncomingRecord(
-                            partition,
-                            reader.offset(),
-                            batch.partitionLeaderEpoch(),
-                            reader.timestamp(),
-                            batch.timestampType(),
-                            key,
-                            value,
-                            headers(reader)));
+                    into.add(ApiAccess.get()
+                            .incomingRecord(
+                                    partition,
+                                    reader.offset(),
+                                    batch.partitionLeaderEpoch(),
+                                    reader.timestamp(),
+                                    batch.timestampType(),
+                                    key,
+                                    value,
+                                    headers(reader)));
                 }
             }
         } catch (InvalidRecordsException e) {
-            throw new CorruptRecordException(partition, next.offset(), String.valueOf(e.getMessage()));
+            throw ApiAccess.get().corruptRecord(partition, next.offset(), String.valueOf(e.getMessage()));
         }
         return bytes;
     }

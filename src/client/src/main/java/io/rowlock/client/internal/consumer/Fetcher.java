@@ -7,9 +7,9 @@ import io.rowlock.client.FetchConfig;
 import io.rowlock.client.IsolationLevel;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ClientLoop;
-import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.consumer.FetchSessionHandler.RequestedPartition;
 import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.OffsetLookup;
 import io.rowlock.client.internal.metadata.TopicLeaders;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
 import io.rowlock.client.internal.network.BrokerConnection;
@@ -137,7 +137,7 @@ final class Fetcher {
                     .setMaxWaitMs((int) config.maxWait().toMillis())
                     .setMinBytes(config.minBytes())
                     .setMaxBytes(bytesMax)
-                    .setIsolationLevel(isolation.code());
+                    .setIsolationLevel(OffsetLookup.isolationCode(isolation));
             target.requestInFlight = true;
             Duration limit = client.requestTimeout().plus(config.maxWait());
             ClientLoop.whenDone(
@@ -152,7 +152,7 @@ final class Fetcher {
             target.session.reset();
             cluster.refresh();
             backOff(target, ++target.failures);
-            if (failure instanceof ClientException refusal && !RetriableClientException.isRetriable(failure)) {
+            if (failure instanceof ClientException refusal) {
                 responses.fail(refusal);
             }
         } else {

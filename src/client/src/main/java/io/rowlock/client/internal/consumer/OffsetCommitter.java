@@ -4,10 +4,9 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
-import io.rowlock.client.NotAssignedException;
 import io.rowlock.client.OffsetAndMetadata;
-import io.rowlock.client.TimedOutException;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.consumer.ConsumerMembership.Identity;
@@ -93,7 +92,7 @@ final class OffsetCommitter {
                 .filter(id -> assignment.get(id) == null)
                 .collect(toUnmodifiableSet());
         if (!foreign.isEmpty()) {
-            return CompletableFuture.failedFuture(new NotAssignedException(foreign));
+            return CompletableFuture.failedFuture(ApiAccess.get().notAssigned(foreign));
         }
         Commit commit = new Commit(offsets, assignment.get(offsets.keySet()));
         if (offsets.isEmpty()) {
@@ -105,14 +104,14 @@ final class OffsetCommitter {
                 timeout,
                 () -> complete(
                         commit,
-                        new TimedOutException(
-                                "not committed within " + timeout.toMillis() + " ms: " + lastReason, null)));
+                        ApiAccess.get()
+                                .timedOut("not committed within " + timeout.toMillis() + " ms: " + lastReason, null)));
         ClientLoop.whenDone(commit.result, (nothing, failure) -> late.cancel());
         sendPending();
         return commit.result;
     }
 
-    private void complete(Commit commit, @Nullable ClientException failure) {
+    private void complete(Commit commit, @Nullable RuntimeException failure) {
         waiting.remove(commit);
         if (failure == null) {
             commit.result.complete(null);
@@ -144,8 +143,7 @@ final class OffsetCommitter {
                 (answer, failure) -> {
                     if (answer != null) {
                         handleResponse(asked, answer, identity);
-                    } else if (failure instanceof ClientException refusal
-                            && !RetriableClientException.isRetriable(failure)) {
+                    } else if (failure instanceof ClientException refusal) {
                         asked.forEach(commit -> complete(commit, refusal));
                         sendNext();
                     } else {
@@ -165,7 +163,7 @@ final class OffsetCommitter {
                 .map(AssignedPartition::id)
                 .collect(toUnmodifiableSet());
         if (!lost.isEmpty()) {
-            complete(commit, new NotAssignedException(lost));
+            complete(commit, ApiAccess.get().notAssigned(lost));
         }
     }
 
@@ -203,7 +201,7 @@ final class OffsetCommitter {
         }
         RetriableClientException passing = null;
         for (Commit commit : asked) {
-            ClientException failure = failure(commit, errors, identity);
+            RuntimeException failure = failure(commit, errors, identity);
             if (failure instanceof RetriableClientException unavailable) {
                 passing = unavailable;
             } else {
@@ -219,7 +217,8 @@ final class OffsetCommitter {
     }
 
     /** Returns null if all offsets of the commit were stored. */
-    private @Nullable ClientException failure(Commit commit, Map<TopicPartition, ErrorCode> errors, Identity identity) {
+    private @Nullable RuntimeException failure(
+            Commit commit, Map<TopicPartition, ErrorCode> errors, Identity identity) {
         for (TopicPartition id : commit.offsets.keySet()) {
             ErrorCode error = errors.get(id);
             if (error != null) {

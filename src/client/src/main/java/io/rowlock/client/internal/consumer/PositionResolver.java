@@ -5,8 +5,8 @@ import io.rowlock.client.ClientException;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
-import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.metadata.LogPosition;
 import io.rowlock.client.internal.metadata.OffsetLookup;
 import io.rowlock.ports.Backoff;
@@ -61,8 +61,9 @@ final class PositionResolver {
         for (AssignedPartition partition : assignment.all()) {
             StartOffset start = partition.startToLookUp(now);
             if (start != null) {
-                switch (start.kind()) {
-                    case OFFSET -> partition.resolveStart(start, new LogPosition(start.value(), LogPosition.NO_EPOCH));
+                StartSpec spec = ApiAccess.get().spec(start);
+                switch (spec.kind()) {
+                    case OFFSET -> partition.resolveStart(start, new LogPosition(spec.value(), LogPosition.NO_EPOCH));
                     case TIMESTAMP -> byTime.put(partition, start);
                     case COMMITTED -> committed.put(partition, start);
                 }
@@ -78,7 +79,8 @@ final class PositionResolver {
 
     private void resolveByTimestamp(Map<AssignedPartition, StartOffset> starts) {
         Map<TopicPartition, Long> timestamps = new HashMap<>();
-        starts.forEach((partition, start) -> timestamps.put(partition.id(), start.value()));
+        starts.forEach((partition, start) ->
+                timestamps.put(partition.id(), ApiAccess.get().spec(start).value()));
         awaitLookup(starts, lookup.find(timestamps), (partition, start, offsets) -> {
             LogPosition position = offsets.get(partition.id());
             if (position == null) {
@@ -126,7 +128,7 @@ final class PositionResolver {
             LookupHandler<T> found) {
         starts.keySet().forEach(AssignedPartition::markLookupInFlight);
         ClientLoop.whenDone(looking, (answer, failure) -> {
-            if (failure instanceof ClientException refusal && !RetriableClientException.isRetriable(failure)) {
+            if (failure instanceof ClientException refusal) {
                 onFatalError.accept(refusal);
                 return;
             }

@@ -3,6 +3,7 @@ package io.rowlock.client.internal.consumer;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.CorruptRecordException;
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.consumer.FetchedRecords.Chunk;
 import java.util.ArrayList;
@@ -113,7 +114,8 @@ public final class RecordQueue {
                     partition,
                     failure instanceof ClientException known
                             ? known
-                            : new ClientException("records of " + partition + " cannot be read: " + failure, failure));
+                            : ApiAccess.get()
+                                    .failure("records of " + partition + " cannot be read: " + failure, failure));
         }
     }
 }

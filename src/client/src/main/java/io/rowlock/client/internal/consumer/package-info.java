@@ -1,4 +1,4 @@
-/** TODO */
+/** The consumer's positions, fetching, delivery and offset commits. */
 @NullMarked
 package io.rowlock.client.internal.consumer;
 

@@ -34,7 +34,7 @@ final class BrokerDirectory {
         known.clear();
         known.putAll(all);
         Set<BrokerAddress> alive = new HashSet<>(all.values());
-        alive.addAll(config.bootstrap());
+        alive.addAll(BrokerAddress.bootstrap(config));
         connections.retainOnly(alive);
     }
 
@@ -65,7 +65,7 @@ final class BrokerDirectory {
 
     private List<BrokerConnection> all() {
         Set<BrokerAddress> all = new LinkedHashSet<>(known.values());
-        all.addAll(config.bootstrap());
+        all.addAll(BrokerAddress.bootstrap(config));
         return all.stream()
                 .map(address -> connections.get(address, ConnectionTag.SHARED))
                 .toList();

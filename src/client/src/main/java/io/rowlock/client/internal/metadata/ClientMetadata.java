@@ -3,8 +3,8 @@ package io.rowlock.client.internal.metadata;
 import static java.util.stream.Collectors.toMap;
 
 import io.rowlock.client.ClientConfig;
-import io.rowlock.client.ClientException;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
 import io.rowlock.client.internal.network.BrokerAddress;
@@ -278,7 +278,7 @@ public final class ClientMetadata {
                     .distinct()
                     .count();
             if (different != count) {
-                throw new ClientException("a broker describes topic " + topic.name() + " with partitions missing");
+                throw ApiAccess.get().failure("a broker describes topic " + topic.name() + " with partitions missing");
             }
         }
         return answer;

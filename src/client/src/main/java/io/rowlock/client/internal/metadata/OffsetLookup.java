@@ -3,8 +3,8 @@ package io.rowlock.client.internal.metadata;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.IsolationLevel;
-import io.rowlock.client.RefusedException;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
@@ -113,6 +113,14 @@ public final class OffsetLookup {
         });
     }
 
+    /** Returns the code of an isolation level in ListOffsets and Fetch requests. */
+    public static byte isolationCode(IsolationLevel level) {
+        return switch (level) {
+            case READ_UNCOMMITTED -> 0;
+            case READ_COMMITTED -> 1;
+        };
+    }
+
     private static boolean isNone(@Nullable LogPosition position) {
         return position != null && position.offset() == NONE;
     }
@@ -123,7 +131,7 @@ public final class OffsetLookup {
             return CompletableFuture.completedFuture(Map.of());
         }
         ListOffsetsRequest request = new ListOffsetsRequest()
-                .setIsolationLevel(isolation.code())
+                .setIsolationLevel(isolationCode(isolation))
                 .setTopics(topics)
                 .setTimeoutMs((int) config.requestTimeout().toMillis());
         CompletableFuture<Map<TopicPartition, LogPosition>> found = new CompletableFuture<>();
@@ -153,8 +161,10 @@ public final class OffsetLookup {
                 } else if (error.isRetriable() || error == ErrorCode.UNKNOWN_SERVER_ERROR) {
                     cluster.refresh();
                 } else {
-                    found.completeExceptionally(new RefusedException(
-                            error, "no offset of " + id + " is told: " + error + ", " + error.defaultMessage()));
+                    found.completeExceptionally(ApiAccess.get()
+                            .refused(
+                                    error,
+                                    "no offset of " + id + " is told: " + error + ", " + error.defaultMessage()));
                     return;
                 }
             }

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.NewTopic;
-import io.rowlock.client.RefusedException;
 import io.rowlock.client.TopicDescription;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.network.BrokerConnection;
 import io.rowlock.client.internal.network.ClientApi;
@@ -122,7 +122,9 @@ public final class TopicCatalog {
         ErrorCode error = ErrorCode.forCode(code);
         if (error != ErrorCode.NONE) {
             String what = "topic " + topic + ": " + error + ", " + (message == null ? error.defaultMessage() : message);
-            throw error.isRetriable() ? new RetriableClientException(what, null) : new RefusedException(error, what);
+            throw error.isRetriable()
+                    ? new RetriableClientException(what, null)
+                    : ApiAccess.get().refused(error, what);
         }
     }
 }

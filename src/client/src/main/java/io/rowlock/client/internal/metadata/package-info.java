@@ -1,4 +1,4 @@
-/** TODO */
+/** The metadata cache, and lookups of topics and offsets. */
 @NullMarked
 package io.rowlock.client.internal.metadata;
 

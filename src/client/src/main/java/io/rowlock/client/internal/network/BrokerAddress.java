@@ -1,5 +1,7 @@
 package io.rowlock.client.internal.network;
 
+import io.rowlock.client.ClientConfig;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +28,11 @@ public record BrokerAddress(String host, int port) {
         }
         String host = parts.group("ipv6") == null ? parts.group("host") : parts.group("ipv6");
         return new BrokerAddress(host.isEmpty() ? "localhost" : host, port);
+    }
+
+    /** Returns a client's bootstrap servers. */
+    public static List<BrokerAddress> bootstrap(ClientConfig config) {
+        return config.bootstrapServers().stream().map(BrokerAddress::parse).toList();
     }
 
     /** Returns whether the address starts with the name of a protocol that uses TLS or SASL. */

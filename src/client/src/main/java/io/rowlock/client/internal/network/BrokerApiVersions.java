@@ -1,6 +1,7 @@
 package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientException;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
 import java.util.HashMap;
@@ -21,13 +22,15 @@ final class BrokerApiVersions {
     short latestUsableVersion(ClientApi api) {
         ApiVersion served = ranges.get(api.key().id());
         if (served == null) {
-            throw new ClientException(broker + " does not serve " + api.key().apiName());
+            throw ApiAccess.get()
+                    .failure(broker + " does not serve " + api.key().apiName());
         }
         short newest = (short) Math.min(api.maxVersion(), served.maxVersion());
         if (newest < Math.max(api.minVersion(), served.minVersion())) {
-            throw new ClientException(broker + " serves " + api.key().apiName() + " in versions " + served.minVersion()
-                    + " to " + served.maxVersion() + ", and this client speaks " + api.minVersion() + " to "
-                    + api.maxVersion());
+            throw ApiAccess.get()
+                    .failure(broker + " serves " + api.key().apiName() + " in versions " + served.minVersion()
+                            + " to " + served.maxVersion() + ", and this client speaks " + api.minVersion() + " to "
+                            + api.maxVersion());
         }
         return newest;
     }

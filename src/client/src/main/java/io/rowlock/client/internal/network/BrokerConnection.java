@@ -2,6 +2,7 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
@@ -124,7 +125,7 @@ public final class BrokerConnection {
             if (failure != null) {
                 failures++;
                 failing.add(address);
-                outages.failed(failure, failing.containsAll(config.bootstrap()));
+                outages.failed(failure, failing.containsAll(BrokerAddress.bootstrap(config)));
                 open = null;
                 next.completeExceptionally(failure);
             } else {
@@ -149,8 +150,8 @@ public final class BrokerConnection {
                     ApiVersionsResponse versions = (ApiVersionsResponse) answer;
                     if (versions.errorCode() != ErrorCode.NONE.code()) {
                         connection.close();
-                        throw new ClientException(
-                                address + " refused the client: " + ErrorCode.forCode(versions.errorCode()));
+                        throw ApiAccess.get()
+                                .failure(address + " refused the client: " + ErrorCode.forCode(versions.errorCode()));
                     }
                     return new Open(connection, new BrokerApiVersions(address, versions));
                 });

@@ -1,4 +1,4 @@
-/** TODO */
+/** Connections to brokers, and the negotiation of API versions. */
 @NullMarked
 package io.rowlock.client.internal.network;
 

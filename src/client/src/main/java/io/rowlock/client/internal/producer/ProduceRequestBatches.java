@@ -19,6 +19,9 @@ final class ProduceRequestBatches {
     /** The size limit of all batches together, before compression. A broker receives a request of this size easily. */
     static final int BYTES_MAX = 8 * 1024 * 1024;
 
+    private static final short ACKS_ALL = -1;
+    private static final short ACKS_LEADER = 1;
+
     /** One partition's batch. */
     record Part(PartitionQueue queue, ProducerBatch batch) {}
 
@@ -57,7 +60,7 @@ final class ProduceRequestBatches {
         }
         return new ProduceRequest()
                 .setTransactionalId(null)
-                .setAcks(acks.code())
+                .setAcks(acks == Acks.ALL ? ACKS_ALL : ACKS_LEADER)
                 .setTimeoutMs(timeoutMs)
                 .setTopicData(List.copyOf(topics.values()));
     }

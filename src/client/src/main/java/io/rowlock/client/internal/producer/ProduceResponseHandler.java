@@ -7,6 +7,7 @@ import io.rowlock.client.RefusedException;
 import io.rowlock.client.SentRecord;
 import io.rowlock.client.TimedOutException;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
@@ -71,7 +72,7 @@ final class ProduceResponseHandler {
                 || failure instanceof BrokerGoneException
                 || (failure instanceof PeerUnreachableException unreachable && unreachable.refused());
         for (Part part : call.parts()) {
-            if (failure instanceof ClientException refusal && !notSent) {
+            if (failure instanceof ClientException refusal) {
                 rejectBatch(part, refusal);
                 continue;
             }
@@ -287,8 +288,8 @@ final class ProduceResponseHandler {
     }
 
     TimedOutException late(String reason) {
-        return new TimedOutException(
-                "not delivered within " + config.deliveryTimeout().toMillis() + " ms: " + reason, null);
+        return ApiAccess.get()
+                .timedOut("not delivered within " + config.deliveryTimeout().toMillis() + " ms: " + reason, null);
     }
 
     private static void fail(PendingRecord record, ClientException why) {
@@ -300,10 +301,11 @@ final class ProduceResponseHandler {
     }
 
     private static RefusedException newRejection(Part part, ErrorCode error, @Nullable String message) {
-        return new RefusedException(
-                error,
-                part.queue() + " does not take the record: " + error + ", "
-                        + (message == null ? error.defaultMessage() : message));
+        return ApiAccess.get()
+                .refused(
+                        error,
+                        part.queue() + " does not take the record: " + error + ", "
+                                + (message == null ? error.defaultMessage() : message));
     }
 
     private static String reason(PartitionProduceResponse answer) {

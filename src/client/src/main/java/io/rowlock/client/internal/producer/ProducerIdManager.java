@@ -2,7 +2,7 @@ package io.rowlock.client.internal.producer;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
-import io.rowlock.client.RefusedException;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.network.BrokerConnection;
@@ -94,8 +94,8 @@ final class ProducerIdManager {
         if (error == ErrorCode.NONE) {
             current = new ProducerIdAndEpoch(answer.producerId(), answer.producerEpoch());
         } else {
-            fatalError = new RefusedException(
-                    error, "the cluster gives this producer no id: " + error + ", " + error.defaultMessage());
+            fatalError = ApiAccess.get()
+                    .refused(error, "the cluster gives this producer no id: " + error + ", " + error.defaultMessage());
         }
         onChange.run();
     }

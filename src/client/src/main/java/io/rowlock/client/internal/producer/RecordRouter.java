@@ -2,8 +2,8 @@ package io.rowlock.client.internal.producer;
 
 import io.rowlock.client.ClientException;
 import io.rowlock.client.ProducerConfig;
-import io.rowlock.client.RefusedException;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.TopicLeaders;
@@ -68,10 +68,11 @@ final class RecordRouter {
                 cluster.refresh();
                 reject.accept(
                         List.copyOf(take(topic)),
-                        new RefusedException(
-                                error,
-                                "nothing can be sent to topic " + topic + ": " + error + ", "
-                                        + error.defaultMessage()));
+                        ApiAccess.get()
+                                .refused(
+                                        error,
+                                        "nothing can be sent to topic " + topic + ": " + error + ", "
+                                                + error.defaultMessage()));
             }
         }
     }

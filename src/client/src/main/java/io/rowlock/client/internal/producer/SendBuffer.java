@@ -1,6 +1,6 @@
 package io.rowlock.client.internal.producer;
 
-import io.rowlock.client.ClientException;
+import io.rowlock.client.internal.ApiAccess;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,8 +35,9 @@ final class SendBuffer {
             waiting.add(record);
         } else {
             record.result()
-                    .completeExceptionally(new ClientException("the buffer is full, and " + WAITING_MAX
-                            + " records wait for room: send further ones when earlier ones are delivered"));
+                    .completeExceptionally(ApiAccess.get()
+                            .failure("the buffer is full, and " + WAITING_MAX
+                                    + " records wait for room: send further ones when earlier ones are delivered"));
         }
     }
 

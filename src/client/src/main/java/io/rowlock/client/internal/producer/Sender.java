@@ -1,11 +1,12 @@
 package io.rowlock.client.internal.producer;
 
+import io.rowlock.client.Acks;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.ProducerConfig;
-import io.rowlock.client.RefusedException;
 import io.rowlock.client.SentRecord;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
@@ -80,13 +81,14 @@ public final class Sender {
 
     private void accept(PendingRecord record) {
         if (closing) {
-            record.result().completeExceptionally(new ClientException("the producer is closed"));
+            record.result().completeExceptionally(ApiAccess.get().failure("the producer is closed"));
         } else if (record.bytes() > config.recordBytesMax()) {
             record.result()
-                    .completeExceptionally(new RefusedException(
-                            ErrorCode.MESSAGE_TOO_LARGE,
-                            "a record takes " + record.bytes() + " bytes, which is more than recordBytesMax ("
-                                    + config.recordBytesMax() + ")"));
+                    .completeExceptionally(ApiAccess.get()
+                            .refused(
+                                    ErrorCode.MESSAGE_TOO_LARGE,
+                                    "a record takes " + record.bytes() + " bytes, which is more than recordBytesMax ("
+                                            + config.recordBytesMax() + ")"));
         } else {
             buffer.add(record);
             scheduleDeadlineCheck();
@@ -117,9 +119,13 @@ public final class Sender {
         ClientException refusal = ids.fatalError();
         if (refusal != null) {
             router.queues().forEach(queue -> responses.failAll(queue, refusal));
-        } else if (!config.isIdempotent() || ids.current() != null) {
+        } else if (!isIdempotent() || ids.current() != null) {
             sendReadyBatches();
         }
+    }
+
+    private boolean isIdempotent() {
+        return config.acks() == Acks.ALL;
     }
 
     private void sendReadyBatches() {
@@ -136,7 +142,7 @@ public final class Sender {
             }
             ProduceRequestBatches call = calls.computeIfAbsent(leader.nodeId(), id -> new ProduceRequestBatches());
             if (target(leader.nodeId()).canSend(now) && !call.isFull()) {
-                call.add(queue, queue.startAttempt(config.isIdempotent() ? ids.current() : null));
+                call.add(queue, queue.startAttempt(isIdempotent() ? ids.current() : null));
             }
         }
         calls.forEach((node, call) -> {
@@ -178,7 +184,7 @@ public final class Sender {
             try {
                 return call.encode(config, timeoutMs);
             } catch (RuntimeException | LinkageError e) {
-                throw new ClientException("records cannot be written as " + config.compression() + ": " + e, e);
+                throw ApiAccess.get().failure("records cannot be written as " + config.compression() + ": " + e, e);
             }
         };
         return config.compression() == CompressionType.NONE
@@ -247,7 +253,7 @@ public final class Sender {
             deadlines.cancel();
             ids.close();
             cluster.removeListener(metadataChanged);
-            ClientException closed = new ClientException("the producer was closed before the record was delivered");
+            ClientException closed = ApiAccess.get().failure("the producer was closed before the record was delivered");
             buffer.takeWaiting().forEach(record -> record.result().completeExceptionally(closed));
             failRecords(router.takeUnrouted(), closed);
             router.queues().forEach(queue -> responses.abort(queue, closed));

@@ -1,4 +1,4 @@
-/** TODO */
+/** The producer's buffering, partitioning, batching and retries. */
 @NullMarked
 package io.rowlock.client.internal.producer;
 

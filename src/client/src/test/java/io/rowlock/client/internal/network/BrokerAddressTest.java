@@ -38,7 +38,7 @@ class BrokerAddressTest {
 
     @Test
     void eachEntryOfAListMayHaveAPrefix() {
-        assertThat(ClientConfig.of(" PLAINTEXT://a:1 , b:2,PLAINTEXT://c:3,").bootstrap())
+        assertThat(BrokerAddress.bootstrap(ClientConfig.of(" PLAINTEXT://a:1 , b:2,PLAINTEXT://c:3,")))
                 .containsExactly(new BrokerAddress("a", 1), new BrokerAddress("b", 2), new BrokerAddress("c", 3));
     }
 

@@ -12,7 +12,6 @@ import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ClientLoop;
-import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.consumer.AssignmentReconciler;
 import io.rowlock.client.internal.consumer.ConsumerAssignment;
 import io.rowlock.client.internal.consumer.ConsumerMembership;
@@ -125,7 +124,8 @@ public final class ClassicMembership implements ConsumerMembership {
         }
         phase = Phase.PREPARING;
         LOG.log(System.Logger.Level.DEBUG, "Joining group {0}: {1}", config.id(), reason);
-        CompletionStage<Void> ready = config.isCooperative() ? reconciler.callbacksDone() : reconciler.revokeAll();
+        boolean isCooperative = config.assignors().equals(List.of(Assignor.COOPERATIVE_STICKY));
+        CompletionStage<Void> ready = isCooperative ? reconciler.callbacksDone() : reconciler.revokeAll();
         ClientLoop.whenDone(ready, (nothing, failure) -> join(reason));
     }
 
@@ -252,7 +252,7 @@ public final class ClassicMembership implements ConsumerMembership {
         }
     }
 
-    private ClientException toException(ErrorCode error) {
+    private RuntimeException toException(ErrorCode error) {
         if (error == ErrorCode.FENCED_INSTANCE_ID) {
             // Another member has taken over the instance id and the partitions.
             reconciler.loseAll();
@@ -264,7 +264,7 @@ public final class ClassicMembership implements ConsumerMembership {
         if (phase != Phase.JOINING) {
             return;
         }
-        if (failure instanceof ClientException refusal && !RetriableClientException.isRetriable(failure)) {
+        if (failure instanceof ClientException refusal) {
             onFatalError.accept(refusal);
             return;
         }
@@ -306,8 +306,7 @@ public final class ClassicMembership implements ConsumerMembership {
                 rejoin("it was not a member any more");
             }
             default -> {
-                ClientException refusal = toException(error);
-                if (!RetriableClientException.isRetriable(refusal)) {
+                if (toException(error) instanceof ClientException refusal) {
                     onFatalError.accept(refusal);
                 }
             }

@@ -2,9 +2,9 @@ package io.rowlock.client.internal.consumer.classic;
 
 import io.rowlock.client.Assignor;
 import io.rowlock.client.ClientConfig;
-import io.rowlock.client.ClientException;
 import io.rowlock.client.GroupConfig;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.consumer.ConsumerMembership.Identity;
 import io.rowlock.client.internal.consumer.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
@@ -69,7 +69,7 @@ public final class GroupRequests {
                 .setProtocolType(ConsumerProtocol.TYPE)
                 .setProtocols(config.assignors().stream()
                         .map(assignor -> new JoinGroupRequestProtocol()
-                                .setName(assignor.protocolName())
+                                .setName(ApiAccess.get().protocolName(assignor))
                                 .setMetadata(subscription))
                         .toList())
                 .setReason(reason);
@@ -90,7 +90,7 @@ public final class GroupRequests {
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(identity.instanceId())
                 .setProtocolType(ConsumerProtocol.TYPE)
-                .setProtocolName(assignor.protocolName())
+                .setProtocolName(ApiAccess.get().protocolName(assignor))
                 .setAssignments(shares.entrySet().stream()
                         .map(share -> new SyncGroupRequestAssignment()
                                 .setMemberId(share.getKey())
@@ -121,7 +121,7 @@ public final class GroupRequests {
     }
 
     /** See {@link CoordinatorClient#toException}. */
-    ClientException toException(ErrorCode error) {
+    RuntimeException toException(ErrorCode error) {
         return coordinator.toException(error);
     }
 }

@@ -66,11 +66,15 @@ final class TopicSubscription {
             }
             failures = failure == null ? 0 : failures + 1;
             if (failure == null) {
-                update(all.stream().filter(wanted::has).collect(toUnmodifiableSet()));
+                update(all.stream().filter(name -> matches(wanted, name)).collect(toUnmodifiableSet()));
             }
             next = loop.schedule(
                     failures == 0 ? interval : backoff.pause(failures, loop.random()), () -> refreshMatching(wanted));
         });
+    }
+
+    private static boolean matches(Subscription.Matching wanted, String topic) {
+        return wanted.pattern().matcher(topic).matches() && !wanted.except().contains(topic);
     }
 
     private void update(Set<String> matching) {

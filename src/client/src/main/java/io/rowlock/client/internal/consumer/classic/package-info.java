@@ -1,4 +1,4 @@
-/** TODO */
+/** Kafka's classic group protocol and its client-side assignors. */
 @NullMarked
 package io.rowlock.client.internal.consumer.classic;
 

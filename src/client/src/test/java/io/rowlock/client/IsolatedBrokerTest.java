@@ -1,15 +1,10 @@
-package io.rowlock.client.internal;
+package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.client.Acks;
-import io.rowlock.client.Admin;
-import io.rowlock.client.ClientConfig;
-import io.rowlock.client.NewTopic;
-import io.rowlock.client.OutgoingRecord;
-import io.rowlock.client.Producer;
-import io.rowlock.client.ProducerConfig;
-import io.rowlock.client.SentRecord;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.FakeBroker;
+import io.rowlock.client.internal.RetryPolicy;
 import io.rowlock.client.internal.consumer.CoordinatorClient;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.network.ClientApi;

@@ -1,0 +1,101 @@
+package io.rowlock.net;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.Future;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.impl.VertxInternal;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.AsyncResolveConnectHelper;
+import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.core.net.impl.VertxEventLoopGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only class that uses Vert.x's implementation packages. They can change in any Vert.x release, and applications
+ * bring their own version, so an upgrade has one place to check.
+ */
+public final class VertxInternals {
+
+    private VertxInternals() {}
+
+    /** Creates a context on the next event loop, even if the caller already runs on a context. */
+    public static Context newEventLoopContext(Vertx vertx) {
+        return internal(vertx).createEventLoopContext();
+    }
+
+    /** Creates a context with the same event loop and its own local data. */
+    public static Context duplicate(Context context) {
+        return ((ContextInternal) context).duplicate();
+    }
+
+    /** Returns the Netty event loop on which a context runs. */
+    public static EventLoop eventLoop(Context context) {
+        return ((ContextInternal) context).nettyEventLoop();
+    }
+
+    /** Returns the group of the event loops that serve connections. */
+    public static EventLoopGroup eventLoopGroup(Vertx vertx) {
+        return internal(vertx).getEventLoopGroup();
+    }
+
+    /** Returns each event loop of {@link #eventLoopGroup}. */
+    public static List<Executor> eventLoops(Vertx vertx) {
+        List<Executor> loops = new ArrayList<>();
+        eventLoopGroup(vertx).forEach(loops::add);
+        return loops;
+    }
+
+    /** Returns the event loop that accepts connections. */
+    public static EventLoop acceptorLoop(Vertx vertx) {
+        return internal(vertx).getAcceptorEventLoopGroup().next();
+    }
+
+    /** Returns Vert.x's own pool for blocking tasks, which the application's blocking code does not use. */
+    public static Executor internalWorkers(Vertx vertx) {
+        return internal(vertx).getInternalWorkerPool().executor();
+    }
+
+    /** Creates a bootstrap for outgoing TCP connections on {@code loop}, with Vert.x's transport (NIO or native). */
+    public static Bootstrap clientBootstrap(Vertx vertx, EventLoop loop) {
+        return new Bootstrap()
+                .group(loop)
+                .channelFactory(internal(vertx).transport().channelFactory(false));
+    }
+
+    /** Creates a bootstrap for a TCP listener that spreads its connections over {@code eventLoops} event loops. */
+    public static ServerBootstrap serverBootstrap(Vertx vertx, int eventLoops, NetServerOptions options) {
+        VertxEventLoopGroup loops = new VertxEventLoopGroup();
+        for (int i = 0; i < eventLoops; i++) {
+            loops.addWorker(eventLoopGroup(vertx).next());
+        }
+        ServerBootstrap bootstrap = new ServerBootstrap().group(internal(vertx).getAcceptorEventLoopGroup(), loops);
+        internal(vertx).transport().configure(options, false, bootstrap);
+        return bootstrap;
+    }
+
+    /** Resolves {@code host} without blocking, and binds the listener. */
+    public static Future<Channel> bind(Vertx vertx, ServerBootstrap bootstrap, String host, int port) {
+        return AsyncResolveConnectHelper.doBind(
+                internal(vertx), SocketAddress.inetSocketAddress(port, host), bootstrap);
+    }
+
+    /** Returns the listening channel that accepted an HTTP connection, or null if it is unknown. */
+    public static @Nullable Channel listeningChannel(HttpConnection connection) {
+        return connection instanceof ConnectionBase base ? base.channel().parent() : null;
+    }
+
+    private static VertxInternal internal(Vertx vertx) {
+        return (VertxInternal) vertx;
+    }
+}

@@ -1,9 +1,0 @@
-package io.rowlock.net.peer;
-
-/** Nothing but memory. */
-class InProcessConnectionTest extends ConnectionContract {
-
-    InProcessConnectionTest() {
-        super(true);
-    }
-}
