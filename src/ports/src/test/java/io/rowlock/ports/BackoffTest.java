@@ -1,6 +1,7 @@
 package io.rowlock.ports;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -13,7 +14,7 @@ class BackoffTest {
     private static final RandomSource LOWEST = random(bound -> 0);
     private static final RandomSource HIGHEST = random(bound -> bound - 1);
 
-    private final Backoff backoff = new Backoff(ofMillis(50), ofMillis(1_000));
+    private final Backoff backoff = new Backoff(ofMillis(50), ofSeconds(1));
 
     @Test
     void doublesUpToTheMaximum() {
@@ -32,7 +33,7 @@ class BackoffTest {
     @Test
     void equalJitterShortensThePauseByAtMostHalf() {
         assertThat(backoff.pauseWithEqualJitter(2, LOWEST)).isEqualTo(ofMillis(50));
-        assertThat(backoff.pauseWithEqualJitter(6, HIGHEST)).isEqualTo(ofMillis(1_000));
+        assertThat(backoff.pauseWithEqualJitter(6, HIGHEST)).isEqualTo(ofSeconds(1));
     }
 
     private static RandomSource random(IntUnaryOperator choice) {
