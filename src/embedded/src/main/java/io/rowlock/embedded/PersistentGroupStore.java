@@ -1,6 +1,5 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.group.store.CommitBatchResult;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSlots;
@@ -82,7 +81,7 @@ final class PersistentGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         return memory.commitOffsets(held, commits).thenApply(this::persistAndReturn);
     }
 

@@ -5,13 +5,12 @@ import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import java.time.Duration;
 
 /**
- * What an operator decides about a coordinator of groups.
+ * The settings of the group coordinator.
  *
- * @param groups what holds for each group
- * @param commitTimeout {@code offsets.commit.timeout.ms}: how long a commit, and whatever else a client waits for, may wait for
- *     the store
- * @param offsetsRetention {@code offsets.retention.minutes}: how long the offsets of a group without members are kept
- * @param retentionCheckInterval {@code offsets.retention.check.interval.ms}: between two looks for expired offsets
+ * @param groups the settings that apply to each group
+ * @param commitTimeout {@code offsets.commit.timeout.ms}: how long a commit, fetch or deletion waits for the store
+ * @param offsetsRetention {@code offsets.retention.minutes}: how long the offsets of an empty group are retained
+ * @param retentionCheckInterval {@code offsets.retention.check.interval.ms}: the interval of offset expiry
  */
 public record CoordinatorSettings(
         ClassicGroupSettings groups,
@@ -19,7 +18,7 @@ public record CoordinatorSettings(
         Duration offsetsRetention,
         Duration retentionCheckInterval) {
 
-    /** As the node's broker settings have it. */
+    /** Reads the settings from the broker configuration. */
     public static CoordinatorSettings of(BrokerSettings settings) {
         BrokerSettings.GroupValues values = settings.groups();
         return new CoordinatorSettings(

@@ -4,21 +4,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many answers of a shard wait until groups are kept. A group counts for its share at most: one whose rows somebody has
- * locked leaves the others their room. Confined to the owner.
+ * Limits a shard's responses that wait for group writes. A group counts for at most {@link #GROUP_MAX}, so one group
+ * with locked rows cannot exhaust the quota. Confined to the owner.
  */
 final class DeferredResponseQuota {
 
-    /** With so many of them no group meets anything more that may wait. */
+    /** The limit for the shard. At the limit, requests whose response may have to wait are rejected. */
     static final int SHARD_MAX = 10_000;
 
-    /** With so many of its own a group does not, beyond one for each member: a late one must not start the rest again. */
+    /** The limit for one group, plus 1 for each member so that a late member does not restart the rebalance. */
     static final int GROUP_MAX = 1_000;
 
     private final Map<String, Integer> byGroup = new HashMap<>();
     private int counted;
 
-    /** @param change how many more wait, or, below 0, how many fewer */
+    /** @param change the change in the number of waiting responses; negative for a decrease */
     void change(String groupId, int change) {
         int before = byGroup.getOrDefault(groupId, 0);
         int after = before + change;
@@ -30,7 +30,7 @@ final class DeferredResponseQuota {
         counted += Math.min(after, GROUP_MAX) - Math.min(before, GROUP_MAX);
     }
 
-    /** @param members how many the group has */
+    /** @param members the size of the group */
     boolean hasRoomFor(String groupId, int members) {
         return counted < SHARD_MAX && byGroup.getOrDefault(groupId, 0) < GROUP_MAX + members;
     }

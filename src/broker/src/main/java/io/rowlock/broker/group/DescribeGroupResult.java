@@ -5,9 +5,9 @@ import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group as it is kept.
+ * The persisted state of one group, or an error.
  *
- * @param group null exactly where there is an error
+ * @param group null if and only if there is an error
  */
 public record DescribeGroupResult(ErrorCode error, @Nullable GroupSnapshot group) {
 

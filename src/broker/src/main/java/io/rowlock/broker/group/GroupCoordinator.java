@@ -40,19 +40,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinator of the groups whose slots this node holds. Everything that it tells of a group is kept by the store before;
- * the exceptions, which say so, promise nothing that is not.
+ * Coordinates the groups in the slots that this node holds. A response reflects only persisted state, unless its method
+ * says otherwise.
  *
- * <p>Thread-safe; never blocks. What callers pass in is run on the owner of the group, which may be the caller's own thread,
- * and must not block either. {@code host} is where the caller runs, see {@link OwnerExecutor#execute(Runnable, Executor)}.
  *
- * <p>Errors of every request: COORDINATOR_LOAD_IN_PROGRESS to try again here in a moment (the groups are being loaded, the
- * store does not answer, too much waits), NOT_COORDINATOR where the group is another node's, or will be because this one
- * stops, COORDINATOR_NOT_AVAILABLE when the only node stops.
+ * <p>Thread-safe and non-blocking. Events and callbacks run on the group's owner, which may be the caller's thread, and
+ * must not block. {@code host} is the caller's executor; see {@link OwnerExecutor#execute(Runnable, Executor)}.
+ *
+ *
+ * <p>Any request can fail with a <em>coordinator error</em>. COORDINATOR_LOAD_IN_PROGRESS means to retry on this node:
+ * groups are loading, the store is unavailable, or the queue is full. NOT_COORDINATOR means that another node has the
+ * group, or will have it because this node is stopping. COORDINATOR_NOT_AVAILABLE means that the only node is stopping.
  */
 public final class GroupCoordinator {
 
-    /** For how long {@link #read} waits. */
+    /** How long {@link #read} waits for the shards. */
     private static final long READ_MILLIS_MAX = 1_000;
 
     private final List<GroupShard> shards;
@@ -61,7 +63,7 @@ public final class GroupCoordinator {
     private volatile @Nullable CoordinatorCluster cluster;
     private volatile boolean stopping;
 
-    /** @param owners each gets a part of the slots; at least one */
+    /** @param owners one for each shard; at least one */
     public GroupCoordinator(
             int nodeId,
             CoordinatorSettings settings,
@@ -109,7 +111,7 @@ public final class GroupCoordinator {
     }
 
     /**
-     * Begins to acquire slots and to load their groups, again and again until that succeeds, and then has its share of them.
+     * Starts to acquire this node's share of the slots and to load their groups. Retries until it succeeds.
      *
      * @return completes when the groups of all slots that the node could get are loaded; never fails
      */
@@ -130,34 +132,34 @@ public final class GroupCoordinator {
         return CompletableFuture.allOf(each);
     }
 
-    /** To be told when nodes of the cluster came or went, so that slots move without delay. */
+    /** Notifies the coordinator that nodes joined or left, so that slots move without delay. */
     public void onNodesChanged() {
         slotManager.onNodesChanged();
     }
 
     /**
-     * Takes nothing more; completes when all that was accepted is kept or refused, and the slots are given back, so that other
-     * nodes take them at once. Where there are none the slots stay the node's, which has them when it starts again. Goes on to
-     * know who has them until {@link #close}.
+     * Rejects new requests. Completes when each accepted operation is persisted or has failed, and the slots are
+     * released to the other nodes. The last active node retains its slots for its next start. The coordinator tracks
+     * the slot holders until {@link #close}.
      */
     public CompletionStage<Void> stop() {
         CoordinatorCluster nodes = cluster;
         boolean others = nodes != null && nodes.activeNodes().stream().anyMatch(node -> node != nodeId);
         stopping = true;
-        ErrorCode refusal = others ? ErrorCode.NOT_COORDINATOR : ErrorCode.COORDINATOR_NOT_AVAILABLE;
+        ErrorCode rejection = others ? ErrorCode.NOT_COORDINATOR : ErrorCode.COORDINATOR_NOT_AVAILABLE;
         CompletableFuture<Void> stopped =
-                allOf((shard, done) -> shard.owner().execute(() -> shard.stop(refusal, done)));
+                allOf((shard, done) -> shard.owner().execute(() -> shard.stop(rejection, done)));
         return others ? stopped.thenCompose(all -> slotManager.release()) : stopped.thenRun(slotManager::close);
     }
 
-    /** After {@link #stop}: needs its owners no longer. */
+    /** Stops using the owners. Call it after {@link #stop}. */
     public void close() {
         slotManager.close();
     }
 
     /**
-     * The node to which clients should go with that group: this one also where it is not known yet whose the group is; {@link
-     * SlotHolder#NO_NODE} where nobody serves it.
+     * Returns the id of the group's coordinator, or {@link SlotHolder#NO_NODE} if there is none. Returns this node
+     * while the slot's holder is not known yet.
      */
     public int coordinatorNodeId(String groupId) {
         int slot = GroupSlots.of(groupId);
@@ -175,37 +177,36 @@ public final class GroupCoordinator {
     }
 
     /**
-     * Has a group meet an event; the answers that follow from it go out when everything that the group has decided until then
-     * is kept.
+     * Applies an event to a group. Its responses are sent once all changes of the group so far are persisted.
      *
-     * @param create whether a group that does not exist is made
-     * @param refused told, instead of the event being met, GROUP_ID_NOT_FOUND or an error of every request
+     * @param create whether to create the group if it does not exist
+     * @param onError receives GROUP_ID_NOT_FOUND or a coordinator error; the event is then not applied
      */
-    public void onGroup(String groupId, boolean create, Executor host, GroupEvent event, Consumer<ErrorCode> refused) {
+    public void onGroup(String groupId, boolean create, Executor host, GroupEvent event, Consumer<ErrorCode> onError) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.onGroup(groupId, slot, create, event, refused), host);
+        shard.owner().execute(() -> shard.onGroup(groupId, slot, create, event, onError), host);
     }
 
     /**
-     * As {@link #onGroup}, for an event that brings nothing forward that is due, and whose answers promise nothing that is not
-     * kept, such as a heartbeat: unless it changes the group, they go out at once, whatever is still to be kept.
+     * Like {@link #onGroup}, for an event such as a heartbeat that makes no deadline earlier and reveals no unpersisted
+     * state. Unless the event changes the group, its responses do not wait for pending writes.
      */
-    public void onGroupImmediately(String groupId, Executor host, GroupEvent event, Consumer<ErrorCode> refused) {
+    public void onGroupImmediately(String groupId, Executor host, GroupEvent event, Consumer<ErrorCode> onError) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.onGroupImmediately(groupId, slot, event, refused), host);
+        shard.owner().execute(() -> shard.onGroupImmediately(groupId, slot, event, onError), host);
     }
 
-    /** A group as it is kept; otherwise GROUP_ID_NOT_FOUND or an error of every request. */
-    public void describe(String groupId, Executor host, Consumer<DescribeGroupResult> answer) {
+    /** Describes the persisted state of a group. Fails with GROUP_ID_NOT_FOUND or a coordinator error. */
+    public void describe(String groupId, Executor host, Consumer<DescribeGroupResult> callback) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.describe(groupId, slot, answer), host);
+        shard.owner().execute(() -> shard.describe(groupId, slot, callback), host);
     }
 
-    /** All groups that are kept and whose coordinator this node is. */
-    public void list(Executor host, Consumer<GroupListResult> answer) {
+    /** Lists the persisted groups that this node coordinates. */
+    public void list(Executor host, Consumer<GroupListResult> callback) {
         AtomicReferenceArray<GroupListResult> parts = new AtomicReferenceArray<>(shards.size());
         AtomicInteger left = new AtomicInteger(shards.size());
         for (int i = 0; i < shards.size(); i++) {
@@ -216,14 +217,14 @@ public final class GroupCoordinator {
                             () -> {
                                 parts.set(part, shard.list());
                                 if (left.decrementAndGet() == 0) {
-                                    answer.accept(merge(parts));
+                                    callback.accept(merge(parts));
                                 }
                             },
                             host);
         }
     }
 
-    /** Tells of the groups, which takes the time that their owners need to answer; without their states if that is too long. */
+    /** Reports the group metrics. Blocks until the shards respond, and counts no groups if they take too long. */
     public void read(MetricSink sink) {
         sink.value(
                 BrokerMetrics.REBALANCES,
@@ -242,7 +243,7 @@ public final class GroupCoordinator {
 
     private static GroupListResult merge(AtomicReferenceArray<GroupListResult> parts) {
         ErrorCode error = ErrorCode.NONE;
-        List<GroupOverview> groups = new ArrayList<>();
+        List<GroupListResult.Entry> groups = new ArrayList<>();
         for (int i = 0; i < parts.length(); i++) {
             GroupListResult part = parts.get(i);
             if (part != null) {
@@ -254,47 +255,50 @@ public final class GroupCoordinator {
     }
 
     /**
-     * Keeps offsets for a group; one that does not exist takes those of a client that is no member, and exists then.
+     * Commits offsets. A commit from a non-member creates the group if it does not exist.
      *
-     * @param claim who commits
-     * @param offsets all of that group
-     * @param answer its error is NONE when they are kept; otherwise what {@link ClassicGroup#checkCommit} says, GROUP_ID_NOT_FOUND for a member
-     *     of a group that does not exist, or an error of every request, after which they may yet be kept
+     * @param claim the sender of the commit
+     * @param offsets all belong to that group
+     * @param callback receives NONE once the offsets are persisted, an error of {@link ClassicGroup#checkCommit}, or
+     *     GROUP_ID_NOT_FOUND for a member of an unknown group. After a coordinator error the offsets may still be
+     *     persisted.
      */
     public void commit(
             String groupId,
             MemberClaim claim,
             List<OffsetCommit> offsets,
             Executor host,
-            Consumer<OffsetCommitResult> answer) {
+            Consumer<OffsetCommitResult> callback) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.commit(groupId, slot, claim, offsets, answer), host);
+        shard.owner().execute(() -> shard.commit(groupId, slot, claim, offsets, callback), host);
     }
 
-    /** The committed offsets of a group as the store has them, after all commits that came before; none if there is no such group. */
-    public void fetch(CommittedOffsetQuery query, Executor host, Consumer<OffsetFetchResult> answer) {
+    /** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
+    public void fetch(CommittedOffsetQuery query, Executor host, Consumer<OffsetFetchResult> callback) {
         int slot = GroupSlots.of(query.groupId());
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.fetch(query, slot, answer), host);
+        shard.owner().execute(() -> shard.fetch(query, slot, callback), host);
     }
 
-    /** Forgets committed offsets, but not those of topics that members of the group subscribe to. */
+    /** Deletes committed offsets, except those of topics that the group's members subscribe to. */
     public void deleteOffsets(
-            String groupId, List<TopicOffsetKeys> topics, Executor host, Consumer<OffsetDeleteResult> answer) {
+            String groupId, List<TopicOffsetKeys> topics, Executor host, Consumer<OffsetDeleteResult> callback) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.deleteOffsets(groupId, slot, topics, answer), host);
+        shard.owner().execute(() -> shard.deleteOffsets(groupId, slot, topics, callback), host);
     }
 
-    /** Forgets a group with its committed offsets: NONE, GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP, or an error of every request. */
-    public void deleteGroup(String groupId, Executor host, Consumer<ErrorCode> answer) {
+    /**
+     * Deletes a group and its offsets. The result is NONE, GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP or a coordinator error.
+     */
+    public void deleteGroup(String groupId, Executor host, Consumer<ErrorCode> callback) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.deleteGroup(groupId, slot, answer), host);
+        shard.owner().execute(() -> shard.deleteGroup(groupId, slot, callback), host);
     }
 
-    /** What one shard tells. */
+    /** Forwards a shard's events to the slot manager. */
     private final class Events implements GroupShard.Listener {
 
         @Override

@@ -2,22 +2,28 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.protocol.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** A group that a client wants to be forgotten; the shard knows it no more. */
+/** Deletes a group from the store. The shard has already removed it from memory. */
 final class GroupDeleteOperation extends StoreOperation {
 
-    /** What became of it is told before the answer is. */
+    /** Receives the outcome before the client does. */
     interface Outcome {
 
-        /** The store has forgotten the group. Perhaps after one of the others was said, when the client waited no longer. */
+        /** The store deleted the group. This can follow {@link #onUnknownOutcome} if the request timed out. */
         void onDeleted();
 
-        /** The store was not asked and will not be. */
+        /** The deletion was not sent and will not be. */
         void onNotSent();
 
-        /** The group may still be there, and may not. */
+        /** The group may or may not have been deleted. */
         void onUnknownOutcome();
     }
 
@@ -25,14 +31,18 @@ final class GroupDeleteOperation extends StoreOperation {
     private final OnceCallback<ErrorCode> callback;
     private boolean sent;
 
-    GroupDeleteOperation(String groupId, int slot, long deadlineNanos, Outcome outcome, Consumer<ErrorCode> answer) {
-        super(OperationKind.GROUP_DELETION, groupId, slot, deadlineNanos);
+    GroupDeleteOperation(String groupId, int slot, long deadlineNanos, Outcome outcome, Consumer<ErrorCode> callback) {
+        super(groupId, slot, deadlineNanos);
         this.outcome = outcome;
-        this.callback = new OnceCallback<>(answer);
+        this.callback = new OnceCallback<>(callback);
     }
 
-    void sent() {
-        sent = true;
+    @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        all(GroupDeleteOperation.class, batch).forEach(deletion -> deletion.sent = true);
+        return store.deleteGroups(
+                held, batch.stream().map(StoreOperation::groupId).collect(Collectors.toSet()));
     }
 
     @Override

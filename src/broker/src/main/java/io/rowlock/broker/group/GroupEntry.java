@@ -6,11 +6,11 @@ import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.ports.Scheduler;
 import org.jspecify.annotations.Nullable;
 
-/** A group as its shard knows it: with what is kept of it, and with what is still to be kept. Confined to the owner. */
+/** A loaded group with its persisted snapshot, its pending write and its timer. Confined to the owner. */
 final class GroupEntry {
 
     private final ClassicGroup group;
-    /** The group as the store has it; null if it does not. */
+    /** The last persisted state, or null if the store does not have the group. */
     private @Nullable GroupSnapshot persisted;
     /** The group as it was before it was deleted. */
     private @Nullable GroupSnapshot beforeDeletion;
@@ -19,14 +19,14 @@ final class GroupEntry {
 
     private Scheduler.@Nullable Timer timer;
     private long timerAtNanos;
-    /** The shard's count of accepted operations when the last of this group was accepted. */
+    /** The queue's count of accepted operations at this group's latest operation. */
     private long touched;
-    /** The last one that {@link #pollNewGeneration} knows of. */
+    /** The generation that {@link #pollNewGeneration} saw last. */
     private int generation;
 
-    GroupEntry(ClassicGroup group, @Nullable GroupSnapshot kept) {
+    GroupEntry(ClassicGroup group, @Nullable GroupSnapshot persisted) {
         this.group = group;
-        this.persisted = kept;
+        this.persisted = persisted;
         this.generation = group.generation();
     }
 
@@ -38,40 +38,39 @@ final class GroupEntry {
         return group;
     }
 
-    /** What is to be kept of the group now. */
+    /** Returns the state to persist now. */
     GroupSnapshot snapshot() {
         return beforeDeletion == null ? group.snapshot() : beforeDeletion;
     }
 
     /**
-     * What may be told of the group: as it is, unless that is not kept yet; then as it was kept before. Null if nothing of it
-     * is kept.
+     * Returns the state that clients may see: the current one, or the last persisted one while a write is pending.
+     * Returns null if the group was never persisted.
      */
     @Nullable
     GroupSnapshot visibleSnapshot() {
         return pendingWrite == null && persisted != null ? group.snapshot() : persisted;
     }
 
-    /** As {@link #visibleSnapshot}, in short. */
-    @Nullable
-    GroupOverview listing() {
+    /** Returns the summary of {@link #visibleSnapshot}. */
+    GroupListResult.@Nullable Entry listing() {
         GroupSnapshot before = persisted;
         if (before == null) {
             return null;
         }
         return pendingWrite == null
-                ? new GroupOverview(groupId(), group.phase(), group.protocolType())
-                : GroupOverview.of(before);
+                ? new GroupListResult.Entry(groupId(), group.phase(), group.protocolType())
+                : GroupListResult.Entry.of(before);
     }
 
-    /** Ends the group, which has no members. */
+    /** Records the deletion of the empty group. A pending write still persists {@code before}. */
     void markDeleted(GroupSnapshot before) {
         beforeDeletion = before;
     }
 
-    // What is to be kept
+    // Persistence
 
-    /** The last write that is not kept yet: whatever the group tells from now on waits for it. */
+    /** Returns the newest write that is not persisted yet. The group's responses wait for it. */
     @Nullable
     GroupWriteOperation pendingWrite() {
         return pendingWrite;
@@ -92,7 +91,7 @@ final class GroupEntry {
         }
     }
 
-    /** The store has the group, with whatever it knew of it before. */
+    /** Records that the store has the group. An earlier persisted snapshot stays valid. */
     void markPersisted() {
         if (persisted == null) {
             persisted = GroupSnapshot.empty(groupId());
@@ -104,7 +103,7 @@ final class GroupEntry {
         return persisted != null;
     }
 
-    /** The store has the group no more. */
+    /** Records that the store has deleted the group. */
     void markUnpersisted() {
         persisted = null;
     }
@@ -124,7 +123,7 @@ final class GroupEntry {
         return touched > accepted;
     }
 
-    /** Whether nothing is kept of the group, nothing will be, and nothing goes on in it. */
+    /** Whether the group is empty and unpersisted, with no pending write and no deadline. */
     boolean isUnused() {
         return persisted == null
                 && pendingWrite == null
@@ -132,9 +131,9 @@ final class GroupEntry {
                 && group.nextDueNanos() == Long.MAX_VALUE;
     }
 
-    // Its timer
+    // Timer
 
-    /** Whether a timer rings at {@code dueNanos} or before. */
+    /** Whether a timer fires at or before {@code dueNanos}. */
     boolean hasTimerBy(long dueNanos) {
         return timer != null && timerAtNanos - dueNanos <= 0;
     }

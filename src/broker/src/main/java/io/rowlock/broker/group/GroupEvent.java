@@ -3,7 +3,7 @@ package io.rowlock.broker.group;
 import io.rowlock.broker.group.classic.ClassicGroup;
 import io.rowlock.broker.group.effects.Effects;
 
-/** Something that happens to a group. Runs on the group's owner and does not block. */
+/** An event that is applied to a group. It runs on the group's owner and must not block. */
 @FunctionalInterface
 public interface GroupEvent {
 

@@ -2,35 +2,54 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.protocol.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A group that is loaded anew, in its place among what the group asks of the store: it is found as all that before has left it. */
+/** Loads a group again. It is queued in order with the group's other operations, so it sees their results. */
 final class GroupReloadOperation extends StoreOperation {
 
     private final Consumer<@Nullable GroupSnapshot> loaded;
     private final Runnable notLoaded;
-    /** Written before the operation goes back to the owner, which reads it. */
+    /** Written when the store completes, before the owner reads it. */
     private @Nullable GroupSnapshot result;
 
     /**
-     * @param loaded told the group as it is kept, null if it is not there
-     * @param notLoaded to be run where that cannot be told
+     * @param loaded receives the persisted group, or null if the store does not have it
+     * @param notLoaded runs if the load fails
      */
     GroupReloadOperation(String groupId, int slot, Consumer<@Nullable GroupSnapshot> loaded, Runnable notLoaded) {
-        super(OperationKind.GROUP_RELOAD, groupId, slot, NO_DEADLINE);
+        super(groupId, slot, NO_DEADLINE);
         this.loaded = loaded;
         this.notLoaded = notLoaded;
-    }
-
-    void result(@Nullable GroupSnapshot group) {
-        result = group;
     }
 
     @Override
     public boolean mustSucceed() {
         return true;
+    }
+
+    @Override
+    protected boolean locksRows() {
+        return false;
+    }
+
+    @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        return store.loadGroups(held.keySet()).thenApply(groups -> {
+            Map<String, GroupSnapshot> byId =
+                    groups.stream().collect(Collectors.toMap(GroupSnapshot::groupId, Function.identity()));
+            all(GroupReloadOperation.class, batch).forEach(reload -> reload.result = byId.get(reload.groupId()));
+            return Set.of();
+        });
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.classic.MemberClaim;
-import io.rowlock.broker.group.effects.Guarded;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
 import io.rowlock.broker.group.offsets.TopicOffsetKeys;
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.slot.ShardSlots;
+import io.rowlock.broker.group.slot.SlotManager;
 import io.rowlock.broker.group.slot.SlotState;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSlots;
@@ -29,20 +30,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some slots with their groups: acquired, loaded, served, lost, and given up at the end. Confined to its owner but for what
- * says otherwise.
+ * A fixed subset of the slots, whose groups one owner loads and serves. Confined to that owner, except for the methods
+ * marked thread-safe.
  */
-public final class GroupShard implements OperationQueue.Shard {
+final class GroupShard implements OperationQueue.Shard, SlotManager.Shard {
 
     private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
 
-    /** What a shard takes from the world. */
-    public record Ports(Clock clock, Scheduler scheduler, RandomSource random) {}
+    /** A shard's sources of time and randomness. */
+    record Ports(Clock clock, Scheduler scheduler, RandomSource random) {}
 
-    /** What a shard tells the coordinator, on its owner. */
+    /** Receives a shard's events, on the shard's owner. */
     interface Listener {
 
-        /** The store failed; {@link #onSlotsGranted} is awaited before anything more is asked of it. */
+        /** The store failed. The shard sends nothing more until {@link #onSlotsGranted}. */
         void onStoreFailure(Throwable failure);
 
         /** These slots were lost to another node. */
@@ -61,7 +62,7 @@ public final class GroupShard implements OperationQueue.Shard {
     private final ShardRequests offsets;
     private final OffsetExpiryTask expiry;
     private int loads;
-    /** What requests are told once this stops. */
+    /** The error for all requests once the shard is stopping. */
     private @Nullable ErrorCode stopping;
 
     private @Nullable Runnable onStopped;
@@ -82,7 +83,7 @@ public final class GroupShard implements OperationQueue.Shard {
         this.settings = settings;
         this.slots = new ShardSlots(slots);
         this.listener = listener;
-        this.queue = new OperationQueue(store, owner, ports, this, limits);
+        this.queue = new OperationQueue(store, owner, ports.clock(), ports.scheduler(), this, limits);
         this.groups = new GroupTable(owner, ports, settings.groups(), queue);
         this.pendingReload = new GroupsPendingReload(groups, queue, this::serves);
         this.groups.setReloader(pendingReload::add);
@@ -94,84 +95,87 @@ public final class GroupShard implements OperationQueue.Shard {
         return owner;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     long rebalances() {
         return groups.rebalances();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     SlotState state(int slot) {
         return slots.state(slot);
     }
 
     // Requests
 
-    /** What a request is told at once that concerns a group of {@code slot}; NONE if it is served. */
+    /** Returns the error for a request to this group, or NONE if the group is served. */
     private ErrorCode checkAvailable(String groupId, int slot) {
         if (stopping != null) {
             return stopping;
         }
-        ErrorCode refusal = slots.state(slot).error();
-        return refusal == ErrorCode.NONE ? pendingReload.checkAvailable(groupId) : refusal;
+        ErrorCode rejection = slots.state(slot).error();
+        return rejection == ErrorCode.NONE ? pendingReload.checkAvailable(groupId) : rejection;
     }
 
     private boolean serves(int slot) {
         return stopping == null && slots.state(slot) == SlotState.HELD;
     }
 
-    void onGroup(String groupId, int slot, boolean create, GroupEvent event, Consumer<ErrorCode> refused) {
+    void onGroup(String groupId, int slot, boolean create, GroupEvent event, Consumer<ErrorCode> onError) {
         if (!groups.canDeferResponse(groupId) && checkAvailable(groupId, slot) == ErrorCode.NONE) {
-            refused.accept(OperationQueue.TRY_AGAIN);
+            onError.accept(OperationQueue.TRY_AGAIN);
             return;
         }
-        GroupEntry entry = find(groupId, slot, create, refused);
+        GroupEntry entry = find(groupId, slot, create, onError);
         if (entry != null) {
-            runGuarded(entry, () -> groups.handle(entry, event), refused);
+            runGuarded(entry, () -> groups.handle(entry, event), onError);
         }
     }
 
-    void onGroupImmediately(String groupId, int slot, GroupEvent event, Consumer<ErrorCode> refused) {
-        GroupEntry entry = find(groupId, slot, false, refused);
+    void onGroupImmediately(String groupId, int slot, GroupEvent event, Consumer<ErrorCode> onError) {
+        GroupEntry entry = find(groupId, slot, false, onError);
         if (entry != null) {
-            runGuarded(entry, () -> groups.handleImmediately(entry, event), refused);
+            runGuarded(entry, () -> groups.handleImmediately(entry, event), onError);
         }
     }
 
-    private @Nullable GroupEntry find(String groupId, int slot, boolean create, Consumer<ErrorCode> refused) {
-        ErrorCode refusal = checkAvailable(groupId, slot);
-        if (refusal != ErrorCode.NONE) {
-            refused.accept(refusal);
+    private @Nullable GroupEntry find(String groupId, int slot, boolean create, Consumer<ErrorCode> onError) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection != ErrorCode.NONE) {
+            onError.accept(rejection);
             return null;
         }
         if (create && !groups.hasRoomFor(groupId)) {
-            refused.accept(OperationQueue.TRY_AGAIN);
+            onError.accept(OperationQueue.TRY_AGAIN);
             return null;
         }
         GroupEntry entry = create ? groups.findOrCreateForClient(groupId) : groups.find(groupId);
         if (entry == null) {
-            refused.accept(ErrorCode.GROUP_ID_NOT_FOUND);
+            onError.accept(ErrorCode.GROUP_ID_NOT_FOUND);
         }
         return entry;
     }
 
-    private static void runGuarded(GroupEntry entry, Runnable task, Consumer<ErrorCode> refused) {
+    private static void runGuarded(GroupEntry entry, Runnable task, Consumer<ErrorCode> onError) {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "A rule of group " + entry.groupId() + " was broken", e);
-            refused.accept(ErrorCode.UNKNOWN_SERVER_ERROR);
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "Failed to handle a request for group " + entry.groupId() + ". This is a bug; please report it.",
+                    e);
+            onError.accept(ErrorCode.UNKNOWN_SERVER_ERROR);
         }
     }
 
-    void describe(String groupId, int slot, Consumer<DescribeGroupResult> answer) {
-        ErrorCode refusal = checkAvailable(groupId, slot);
-        GroupEntry entry = refusal == ErrorCode.NONE ? groups.find(groupId) : null;
+    void describe(String groupId, int slot, Consumer<DescribeGroupResult> callback) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        GroupEntry entry = rejection == ErrorCode.NONE ? groups.find(groupId) : null;
         GroupSnapshot published = entry == null ? null : entry.visibleSnapshot();
         if (published != null) {
-            answer.accept(new DescribeGroupResult(ErrorCode.NONE, published));
+            callback.accept(new DescribeGroupResult(ErrorCode.NONE, published));
         } else {
-            answer.accept(
-                    DescribeGroupResult.failure(refusal == ErrorCode.NONE ? ErrorCode.GROUP_ID_NOT_FOUND : refusal));
+            callback.accept(DescribeGroupResult.failure(
+                    rejection == ErrorCode.NONE ? ErrorCode.GROUP_ID_NOT_FOUND : rejection));
         }
     }
 
@@ -189,50 +193,50 @@ public final class GroupShard implements OperationQueue.Shard {
             int slot,
             MemberClaim claim,
             List<OffsetCommit> commits,
-            Consumer<OffsetCommitResult> answer) {
-        ErrorCode refusal = checkAvailable(groupId, slot);
-        if (refusal == ErrorCode.NONE) {
-            offsets.commit(groupId, slot, claim, commits, answer);
+            Consumer<OffsetCommitResult> callback) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection == ErrorCode.NONE) {
+            offsets.commit(groupId, slot, claim, commits, callback);
         } else {
-            answer.accept(OffsetCommitResult.failure(refusal));
+            callback.accept(OffsetCommitResult.failure(rejection));
         }
     }
 
-    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> answer) {
-        ErrorCode refusal = checkAvailable(query.groupId(), slot);
-        if (refusal == ErrorCode.NONE) {
-            offsets.fetch(query, slot, answer);
+    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
+        ErrorCode rejection = checkAvailable(query.groupId(), slot);
+        if (rejection == ErrorCode.NONE) {
+            offsets.fetch(query, slot, callback);
         } else {
-            answer.accept(OffsetFetchResult.failure(refusal));
+            callback.accept(OffsetFetchResult.failure(rejection));
         }
     }
 
-    void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> answer) {
-        ErrorCode refusal = checkAvailable(groupId, slot);
-        if (refusal == ErrorCode.NONE) {
-            offsets.deleteOffsets(groupId, slot, topics, answer);
+    void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> callback) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection == ErrorCode.NONE) {
+            offsets.deleteOffsets(groupId, slot, topics, callback);
         } else {
-            answer.accept(OffsetDeleteResult.failure(refusal));
+            callback.accept(OffsetDeleteResult.failure(rejection));
         }
     }
 
-    void deleteGroup(String groupId, int slot, Consumer<ErrorCode> answer) {
-        ErrorCode refusal = checkAvailable(groupId, slot);
-        if (refusal == ErrorCode.NONE) {
-            offsets.deleteGroup(groupId, slot, answer);
+    void deleteGroup(String groupId, int slot, Consumer<ErrorCode> callback) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection == ErrorCode.NONE) {
+            offsets.deleteGroup(groupId, slot, callback);
         } else {
-            answer.accept(refusal);
+            callback.accept(rejection);
         }
     }
 
     // Slots
 
-    /** Has nothing sent to the store until {@link #onSlotsGranted}; runs {@code then} when nothing is under way. Any thread. */
+    @Override
     public void pause(Runnable then) {
         owner.execute(() -> queue.pause(then));
     }
 
-    /** Takes over the slots that the node holds now, under new epochs; those that it lost meanwhile are loaded anew. Any thread. */
+    @Override
     public void onSlotsGranted(Map<Integer, SlotGrant> held) {
         owner.execute(() -> {
             unloadSlots(slots.applyGrants(held));
@@ -245,7 +249,7 @@ public final class GroupShard implements OperationQueue.Shard {
         });
     }
 
-    /** Gives up slots that are another node's, so far as they are this shard's. Any thread. */
+    @Override
     public void revokeSlots(Set<Integer> lost) {
         owner.execute(() -> {
             Set<Integer> mine = new HashSet<>(lost);
@@ -272,7 +276,7 @@ public final class GroupShard implements OperationQueue.Shard {
     }
 
     private void load(Set<Integer> toLoad, int load) {
-        Guarded.ask(() -> store.loadGroups(toLoad))
+        StoreCalls.call(() -> store.loadGroups(toLoad))
                 .whenComplete((loaded, failure) -> owner.execute(() -> {
                     if (load != loads) {
                         return;
@@ -285,9 +289,9 @@ public final class GroupShard implements OperationQueue.Shard {
                 }));
     }
 
-    private void onGroupsLoaded(Set<Integer> asked, Collection<GroupSnapshot> loaded) {
+    private void onGroupsLoaded(Set<Integer> requested, Collection<GroupSnapshot> loaded) {
         Set<Integer> stillHeld = slots.toLoad();
-        stillHeld.retainAll(asked);
+        stillHeld.retainAll(requested);
         for (GroupSnapshot group : loaded) {
             if (stillHeld.contains(GroupSlots.of(group.groupId()))) {
                 pendingReload.restore(group);
@@ -328,13 +332,13 @@ public final class GroupShard implements OperationQueue.Shard {
     }
 
     /**
-     * Takes nothing more; runs {@code then} when all that was accepted is either kept or refused, which is after
-     * {@link CoordinatorSettings#commitTimeout} at the latest.
+     * Rejects new requests. Runs {@code then} once each accepted operation is persisted or has failed, at the latest
+     * after {@link CoordinatorSettings#commitTimeout}.
      *
-     * @param refusal what requests are told from now on
+     * @param rejection the error for all further requests
      */
-    void stop(ErrorCode refusal, Runnable then) {
-        stopping = refusal;
+    void stop(ErrorCode rejection, Runnable then) {
+        stopping = rejection;
         onStopped = then;
         expiry.stop();
         stopTimer = ports.scheduler()

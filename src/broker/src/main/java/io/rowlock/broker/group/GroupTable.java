@@ -4,7 +4,6 @@ import io.rowlock.broker.group.classic.ClassicGroup;
 import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
-import io.rowlock.broker.group.effects.Guarded;
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
@@ -21,18 +20,21 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The groups of a shard, each with a timer for what is due and with its writes in the queue. Confined to the owner. */
+/**
+ * The loaded groups of a shard. Applies events to them, queues their writes and runs their timers. Confined to the
+ * owner.
+ */
 final class GroupTable implements GroupWriteOperation.Listener {
 
     private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
 
-    /** After a rule was broken when something was due. */
+    /** The delay before a timer that threw an exception fires again. */
     private static final Duration TIMER_RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** How many groups may be there of which nothing is kept: each costs a client no more than a request. */
+    /** The limit on unpersisted groups, because a client can create one with a single request. */
     static final int UNPERSISTED_MAX = 10_000;
 
-    /** Between two looks at all of these. */
+    /** The minimum interval between two scans of {@link #unpersisted}. */
     private static final Duration PRUNE_INTERVAL = Duration.ofSeconds(1);
 
     private final OwnerExecutor owner;
@@ -40,7 +42,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
     private final ClassicGroupSettings settings;
     private final OperationQueue queue;
     private final Map<String, GroupEntry> groups = new HashMap<>();
-    /** Those that were made for a client, but for some that are kept by now. */
+    /** The groups created for clients. Some may have been persisted since the last scan. */
     private final Set<GroupEntry> unpersisted = new HashSet<>();
 
     private final LongAdder rebalances = new LongAdder();
@@ -66,7 +68,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
                 groupId, id -> new GroupEntry(new ClassicGroup(id, settings, ports.random()), null));
     }
 
-    /** For a client, which may never come back; see {@link #hasRoomFor}. */
+    /** Finds or creates a group for a client that may never return. Check {@link #hasRoomFor} first. */
     GroupEntry findOrCreateForClient(String groupId) {
         GroupEntry entry = findOrCreate(groupId);
         if (!entry.isPersisted()) {
@@ -75,7 +77,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
         return entry;
     }
 
-    /** Whether the group is there, or another one may be made of which nothing is kept yet. */
+    /** Whether the group exists, or the limit allows another unpersisted group. */
     boolean hasRoomFor(String groupId) {
         return unpersisted.size() < UNPERSISTED_MAX || groups.containsKey(groupId) || pruneUnpersisted();
     }
@@ -96,26 +98,26 @@ final class GroupTable implements GroupWriteOperation.Listener {
         updateTimerOrDrop(entry, now);
     }
 
-    /** The store has the group, or makes it one without members now. */
+    /** Records that the store has the group. Creates an empty one if it is not loaded. */
     void markPersisted(String groupId) {
         findOrCreate(groupId).markPersisted();
     }
 
-    /** Has groups loaded anew that are given up here; to be set before anything is met. */
+    /** Sets the task that reloads a group after a failed write. Call it before the first event. */
     void setReloader(Consumer<String> task) {
         reload = task;
     }
 
-    /** How many generations have begun. Any thread. */
+    /** Returns the number of generations started. Thread-safe. */
     long rebalances() {
         return rebalances.sum();
     }
 
-    /** The groups that may be told of. */
-    List<GroupOverview> list() {
-        List<GroupOverview> listed = new ArrayList<>(groups.size());
+    /** Lists the persisted groups. */
+    List<GroupListResult.Entry> list() {
+        List<GroupListResult.Entry> listed = new ArrayList<>(groups.size());
         for (GroupEntry entry : groups.values()) {
-            GroupOverview listing = entry.listing();
+            GroupListResult.Entry listing = entry.listing();
             if (listing != null) {
                 listed.add(listing);
             }
@@ -123,7 +125,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
         return listed;
     }
 
-    /** Has a group meet an event; answers when all that the group has decided until then is kept. */
+    /** Applies an event. Its responses are sent once all changes of the group so far are persisted. */
     void handle(GroupEntry entry, GroupEvent event) {
         long now = now();
         Effects effects = event.on(entry.group(), now);
@@ -131,7 +133,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
         updateTimerOrDrop(entry, now);
     }
 
-    /** As {@link #handle}, for an event that brings nothing forward: answers at once unless it changes the group. */
+    /** Like {@link #handle}, for an event that makes no deadline earlier. Responds at once unless the group changes. */
     void handleImmediately(GroupEntry entry, GroupEvent event) {
         long now = now();
         Effects effects = event.on(entry.group(), now);
@@ -139,7 +141,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
             applyEffects(entry, effects, now);
             updateTimerOrDrop(entry, now);
         } else {
-            Guarded.send(effects.responses(), now);
+            DeferredResponse.sendAll(effects.responses(), now);
         }
     }
 
@@ -161,24 +163,24 @@ final class GroupTable implements GroupWriteOperation.Listener {
         }
     }
 
-    /** Of an event that leaves the group as it is: whoever was turned down need not wait until it is kept. */
-    private void respond(@Nullable GroupWriteOperation write, List<DeferredResponse> answers, long now) {
+    /** Responds to an event that did not change the group. Rejections do not wait for the pending write. */
+    private void respond(@Nullable GroupWriteOperation write, List<DeferredResponse> pending, long now) {
         List<DeferredResponse> atOnce = new ArrayList<>();
         List<DeferredResponse> later = new ArrayList<>();
-        for (DeferredResponse answer : answers) {
-            (write == null || answer.isRejection() ? atOnce : later).add(answer);
+        for (DeferredResponse response : pending) {
+            (write == null || response.isRejection() ? atOnce : later).add(response);
         }
         if (write != null) {
             await(write, later);
         }
-        Guarded.send(atOnce, now);
+        DeferredResponse.sendAll(atOnce, now);
     }
 
     private void await(GroupWriteOperation write, List<DeferredResponse> more) {
         responses.change(write.groupId(), write.await(more));
     }
 
-    /** Whether a group may meet what is answered only when it is kept. */
+    /** Whether the quota allows the group another response that waits for a write. */
     boolean canDeferResponse(String groupId) {
         GroupEntry entry = groups.get(groupId);
         return responses.hasRoomFor(groupId, entry == null ? 0 : entry.group().size());
@@ -189,7 +191,10 @@ final class GroupTable implements GroupWriteOperation.Listener {
         responses.change(groupId, -number);
     }
 
-    /** A group that has decided what is not kept: nobody may hear of it. Whoever waits in it has to ask again. */
+    /**
+     * Unloads and reloads a group whose changes were not persisted, so that no client sees them. Waiting requests fail
+     * with a retriable error.
+     */
     @Override
     public void onWriteFailed(GroupEntry entry) {
         if (groups.get(entry.groupId()) != entry) {
@@ -200,11 +205,12 @@ final class GroupTable implements GroupWriteOperation.Listener {
         if (next != null) {
             queue.fail(next, ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
-        Guarded.send(entry.group().unload(ErrorCode.COORDINATOR_NOT_AVAILABLE).responses(), now());
+        DeferredResponse.sendAll(
+                entry.group().unload(ErrorCode.COORDINATOR_NOT_AVAILABLE).responses(), now());
         reload.accept(entry.groupId());
     }
 
-    /** After an event: forgets a group that is nothing, and sees to it that one is called when something is due. */
+    /** Drops the group if it is unused, and otherwise makes sure that a timer covers its next deadline. */
     void updateTimerOrDrop(GroupEntry entry, long now) {
         if (entry.isUnused()) {
             drop(entry);
@@ -217,7 +223,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
         scheduleTimer(entry, Duration.ofNanos(Math.max(0, due - now)), due);
     }
 
-    /** Timeouts move while the timer waits: then it only waits on. */
+    /** Handles the timer. If the deadline has moved since it was set, only schedules it again. */
     private void onTimer(GroupEntry entry) {
         entry.onTimerFired();
         if (groups.get(entry.groupId()) != entry) {
@@ -230,7 +236,11 @@ final class GroupTable implements GroupWriteOperation.Listener {
             }
             updateTimerOrDrop(entry, now);
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "A rule of group " + entry.groupId() + " was broken", e);
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "Failed to handle a timeout of group " + entry.groupId()
+                            + "; retrying. This is a bug; please report it.",
+                    e);
             scheduleTimer(entry, TIMER_RETRY_DELAY, entry.group().nextDueNanos());
         }
     }
@@ -246,9 +256,9 @@ final class GroupTable implements GroupWriteOperation.Listener {
     }
 
     /**
-     * Forgets a group that the store has forgotten, unless something was accepted for it since.
+     * Records that the store deleted a group, unless a later operation was accepted for it.
      *
-     * @param before the count of accepted operations when the store was asked
+     * @param before the count of accepted operations when the deletion was queued
      */
     void markDeleted(String groupId, long before) {
         GroupEntry entry = groups.get(groupId);
@@ -258,13 +268,13 @@ final class GroupTable implements GroupWriteOperation.Listener {
         }
     }
 
-    /** Ends the groups of {@code slots} here; whoever waits in them is told {@code error}. */
+    /** Unloads the groups of {@code slots}. Their waiting requests fail with {@code error}. */
     void unload(Set<Integer> slots, ErrorCode error) {
         long now = now();
         for (GroupEntry entry : List.copyOf(groups.values())) {
             if (slots.contains(GroupSlots.of(entry.groupId()))) {
                 drop(entry);
-                Guarded.send(entry.group().unload(error).responses(), now);
+                DeferredResponse.sendAll(entry.group().unload(error).responses(), now);
             }
         }
     }

@@ -1,29 +1,34 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
-import io.rowlock.broker.group.effects.Guarded;
 import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A group that has changed and must be kept before anybody hears of it. What changes until it is sent goes with it. */
+/**
+ * Persists a changed group and then sends the responses that wait for it. The write includes all changes made until it
+ * is sent.
+ */
 final class GroupWriteOperation extends StoreOperation {
 
-    /** A group without members costs about as much as so many offsets. */
+    /** The cost of writing an empty group, in offsets. */
     static final int WEIGHT = 10;
 
-    /** Hears what becomes of it. */
+    /** Receives the outcome of the write. */
     interface Listener {
 
-        /** So many answers of a group wait no longer; called before they go out. */
+        /** Called before {@code number} waiting responses of the group are sent. */
         void onResponsesReleased(String groupId, int number);
 
-        /** The group will not be kept as it is; called after those who wait for that were told. */
+        /** The write failed for good. Called after its responses have failed. */
         void onWriteFailed(GroupEntry entry);
     }
 
@@ -33,42 +38,34 @@ final class GroupWriteOperation extends StoreOperation {
     private @Nullable GroupSnapshot sent;
 
     GroupWriteOperation(GroupEntry entry, int slot, Listener listener) {
-        super(OperationKind.GROUP_WRITE, entry.groupId(), slot, NO_DEADLINE);
+        super(entry.groupId(), slot, NO_DEADLINE);
         this.entry = entry;
         this.listener = listener;
     }
 
-    GroupEntry entry() {
-        return entry;
-    }
-
     /**
-     * Has {@code more} wait until the group is kept. Whoever waited here for the same member is told to try again, so that one
-     * that asks again and again takes no more room than another.
+     * Defers {@code more} until the group is persisted. An older response for the same member fails with a retriable
+     * error, so a member that keeps retrying uses no extra memory.
      *
-     * @return how many more wait now
+     * @return the increase in the number of waiting responses
      */
     int await(List<DeferredResponse> more) {
         int before = responses.size();
         List<DeferredResponse> replaced = new ArrayList<>();
-        for (DeferredResponse answer : more) {
-            DeferredResponse older = responses.put(answer.recipient(), answer);
+        for (DeferredResponse response : more) {
+            DeferredResponse older = responses.put(response.recipient(), response);
             if (older != null) {
                 replaced.add(older);
             }
         }
         int added = responses.size() - before;
-        Guarded.refuse(replaced, ErrorCode.REBALANCE_IN_PROGRESS);
+        DeferredResponse.failAll(replaced, ErrorCode.REBALANCE_IN_PROGRESS);
         return added;
     }
 
-    /** Whether a later change of the group can no longer go with this write. */
+    /** Whether the snapshot was taken, so that a later change needs another write. */
     boolean isSent() {
         return sent != null;
-    }
-
-    void sent(GroupSnapshot snapshot) {
-        sent = snapshot;
     }
 
     @Override
@@ -81,7 +78,7 @@ final class GroupWriteOperation extends StoreOperation {
         return true;
     }
 
-    /** While it waits it keeps nothing that the group does not. */
+    /** A queued write holds no memory beyond the group itself. */
     @Override
     public int weight() {
         return WEIGHT;
@@ -98,21 +95,34 @@ final class GroupWriteOperation extends StoreOperation {
     }
 
     @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        Map<String, GroupSnapshot> latest = new LinkedHashMap<>();
+        for (GroupWriteOperation write : all(GroupWriteOperation.class, batch)) {
+            GroupSnapshot snapshot = write.entry.snapshot();
+            // The last write wins. An earlier one may belong to a deleted group with the same id.
+            latest.put(write.groupId(), snapshot);
+            write.sent = snapshot;
+        }
+        return store.writeGroups(held, List.copyOf(latest.values()));
+    }
+
+    @Override
     public void complete(long nowNanos) {
         if (sent != null) {
             entry.persisted(this, sent);
         }
         listener.onResponsesReleased(groupId(), responses.size());
-        Guarded.send(responses.values(), nowNanos);
+        DeferredResponse.sendAll(responses.values(), nowNanos);
     }
 
     @Override
     public void fail(ErrorCode error) {
         entry.clearWrite(this);
-        List<DeferredResponse> refused = List.copyOf(responses.values());
+        List<DeferredResponse> failed = List.copyOf(responses.values());
         responses.clear();
-        listener.onResponsesReleased(groupId(), refused.size());
-        Guarded.refuse(refused, error);
+        listener.onResponsesReleased(groupId(), failed.size());
+        DeferredResponse.failAll(failed, error);
         listener.onWriteFailed(entry);
     }
 }

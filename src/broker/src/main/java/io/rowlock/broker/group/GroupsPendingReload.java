@@ -10,8 +10,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups of a shard of which it is not known how the store has them: each is loaded anew, and nobody is told anything of
- * it before. Confined to the owner.
+ * The groups of a shard whose persisted state is unknown. Each is loaded again, and its requests are rejected until
+ * then. Confined to the owner.
  */
 final class GroupsPendingReload {
 
@@ -33,12 +33,12 @@ final class GroupsPendingReload {
         return pending.isEmpty();
     }
 
-    /** What a request is told that concerns a group; NONE if there is no doubt about it. */
+    /** Returns the error for a request to this group, or NONE if it is not waiting for a reload. */
     ErrorCode checkAvailable(String groupId) {
         return pending.contains(groupId) ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : ErrorCode.NONE;
     }
 
-    /** Loads a group anew; until then it is withheld, unless it has come to life again meanwhile. */
+    /** Queues a reload. Requests are rejected until it completes, unless the group was re-created meanwhile. */
     void add(String groupId) {
         int slot = GroupSlots.of(groupId);
         if (!served.test(slot)) {
@@ -51,7 +51,7 @@ final class GroupsPendingReload {
         queue.add(new GroupReloadOperation(groupId, slot, found -> onReloaded(groupId, found), () -> add(groupId)));
     }
 
-    /** Puts a group back that is kept as it was, unless it has come to life again meanwhile. */
+    /** Restores a group whose persisted state did not change, unless it was re-created meanwhile. */
     void restoreUnchanged(GroupSnapshot before) {
         if (served.test(GroupSlots.of(before.groupId())) && groups.find(before.groupId()) == null) {
             restore(before);
@@ -67,12 +67,12 @@ final class GroupsPendingReload {
         }
     }
 
-    /** A group that cannot be restored begins anew, and harms no other. */
+    /** Restores a group. If that fails, the group starts empty and other groups are not affected. */
     void restore(GroupSnapshot snapshot) {
         try {
             groups.restore(snapshot);
         } catch (RuntimeException e) {
-            String problem = "Group " + snapshot.groupId() + " cannot be restored; its members have to join again";
+            String problem = "Failed to restore group " + snapshot.groupId() + "; its members must rejoin";
             LOG.log(System.Logger.Level.ERROR, problem, e);
         }
     }

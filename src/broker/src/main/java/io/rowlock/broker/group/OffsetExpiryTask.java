@@ -8,7 +8,10 @@ import io.rowlock.ports.Scheduler;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** Has a shard's store look for expired offsets from time to time, slot by slot so that little waits for it. Confined to the owner. */
+/**
+ * Periodically deletes a shard's expired offsets, one slot at a time so that other operations wait only briefly.
+ * Confined to the owner.
+ */
 final class OffsetExpiryTask {
 
     private final OwnerExecutor owner;

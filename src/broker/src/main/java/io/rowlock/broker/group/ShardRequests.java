@@ -5,7 +5,6 @@ import io.rowlock.broker.group.classic.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitOperation;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.offsets.OffsetDeleteOperation;
-import io.rowlock.broker.group.offsets.OffsetDeletePlan;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchOperation;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
@@ -15,15 +14,21 @@ import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What clients ask of a shard that waits for the store, but not for longer than they are made to wait. Confined to the owner. */
+/**
+ * Offset commit, fetch and delete, and group deletion. Each waits for the store with a timeout. Confined to the owner.
+ */
 final class ShardRequests {
 
     private final OwnerExecutor owner;
@@ -32,7 +37,7 @@ final class ShardRequests {
     private final GroupTable groups;
     private final OperationQueue queue;
     private final GroupsPendingReload pendingReload;
-    /** What whoever deletes such a group again is told if it is gone. */
+    /** Deletions with an unknown outcome. A retry succeeds if the group is gone. */
     private final UnknownOutcomes<ErrorCode> deletions;
 
     private Scheduler.@Nullable Timer timer;
@@ -43,13 +48,13 @@ final class ShardRequests {
             Duration timeout,
             GroupTable groups,
             OperationQueue queue,
-            GroupsPendingReload doubts) {
+            GroupsPendingReload pendingReload) {
         this.owner = owner;
         this.ports = ports;
         this.timeout = timeout;
         this.groups = groups;
         this.queue = queue;
-        this.pendingReload = doubts;
+        this.pendingReload = pendingReload;
         this.deletions = new UnknownOutcomes<>(ports.clock());
     }
 
@@ -58,86 +63,98 @@ final class ShardRequests {
             int slot,
             MemberClaim claim,
             List<OffsetCommit> offsets,
-            Consumer<OffsetCommitResult> answer) {
+            Consumer<OffsetCommitResult> callback) {
         long now = groups.now();
         GroupEntry entry = groups.find(groupId);
         ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkCommit(claim, now);
         if (error != ErrorCode.NONE) {
-            answer.accept(OffsetCommitResult.failure(error));
+            callback.accept(OffsetCommitResult.failure(error));
             return;
         }
-        Runnable kept = () -> groups.markPersisted(groupId);
-        offer(new OffsetCommitOperation(groupId, slot, deadline(), offsets, kept, answer));
+        Runnable persisted = () -> groups.markPersisted(groupId);
+        offer(new OffsetCommitOperation(groupId, slot, deadline(), offsets, persisted, callback));
         if (entry != null) {
             entry.touch(queue.accepted());
             groups.updateTimerOrDrop(entry, now);
         }
     }
 
-    /** A group that nobody has joined takes commits of clients that are no members. */
+    /** An unknown group accepts commits only from non-members. */
     private static ErrorCode checkNonMember(MemberClaim claim) {
         return claim.generation() < 0 ? ErrorCode.NONE : ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
-    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> answer) {
-        offer(new OffsetFetchOperation(slot, deadline(), query, answer));
+    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
+        offer(new OffsetFetchOperation(slot, deadline(), query, callback));
     }
 
-    void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> answer) {
+    void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> callback) {
         GroupEntry entry = groups.find(groupId);
-        OffsetDeletePlan plan = OffsetDeletePlan.of(entry == null ? null : entry.group(), topics);
-        if (plan.error() != ErrorCode.NONE || plan.offsets().isEmpty()) {
-            answer.accept(new OffsetDeleteResult(plan.error(), plan.subscribed()));
+        ErrorCode rejection =
+                entry == null ? ErrorCode.GROUP_ID_NOT_FOUND : entry.group().checkOffsetDelete();
+        if (entry == null || rejection != ErrorCode.NONE) {
+            callback.accept(OffsetDeleteResult.failure(rejection));
+            return;
+        }
+        List<OffsetKey> offsets = new ArrayList<>();
+        Set<String> subscribed = new HashSet<>();
+        for (TopicOffsetKeys topic : topics) {
+            if (entry.group().isSubscribedTo(topic.topic())) {
+                subscribed.add(topic.topic());
+            } else {
+                offsets.addAll(topic.offsets());
+            }
+        }
+        OffsetDeleteResult success = new OffsetDeleteResult(ErrorCode.NONE, subscribed);
+        if (offsets.isEmpty()) {
+            callback.accept(success);
             return;
         }
         offer(new OffsetDeleteOperation(
                 groupId,
                 slot,
                 deadline(),
-                plan.offsets(),
-                error -> answer.accept(
-                        error == ErrorCode.NONE
-                                ? new OffsetDeleteResult(error, plan.subscribed())
-                                : OffsetDeleteResult.failure(error))));
+                offsets,
+                error -> callback.accept(error == ErrorCode.NONE ? success : OffsetDeleteResult.failure(error))));
     }
 
-    void deleteGroup(String groupId, int slot, Consumer<ErrorCode> answer) {
+    void deleteGroup(String groupId, int slot, Consumer<ErrorCode> callback) {
         GroupEntry entry = groups.find(groupId);
         ErrorCode earlier = deletions.find(groupId);
         deletions.forget(groupId);
         if (entry == null) {
-            answer.accept(earlier == null ? ErrorCode.GROUP_ID_NOT_FOUND : earlier);
+            callback.accept(earlier == null ? ErrorCode.GROUP_ID_NOT_FOUND : earlier);
             return;
         }
         GroupSnapshot before = entry.group().snapshot();
         ErrorCode error = entry.group().delete();
         if (error != ErrorCode.NONE) {
-            answer.accept(error);
+            callback.accept(error);
             return;
         }
         entry.markDeleted(before);
         groups.drop(entry);
         long accepted = queue.accepted();
         offer(new GroupDeleteOperation(
-                groupId, slot, deadline(), outcome(before, entry.visibleSnapshot() != null, accepted), answer));
+                groupId, slot, deadline(), outcome(before, entry.visibleSnapshot() != null, accepted), callback));
     }
 
     /**
-     * @param kept whether the store had the group
+     * @param persisted whether the store had the group
      * @param accepted how many operations were accepted before the deletion
      */
-    private GroupDeleteOperation.Outcome outcome(GroupSnapshot before, boolean kept, long accepted) {
+    private GroupDeleteOperation.Outcome outcome(GroupSnapshot before, boolean persisted, long accepted) {
         String groupId = before.groupId();
         return new GroupDeleteOperation.Outcome() {
             @Override
             public void onDeleted() {
-                // What was under way before it may have brought the group back here meanwhile.
+                // An earlier operation in flight may have re-created the entry meanwhile.
                 groups.markDeleted(groupId, accepted);
             }
 
             @Override
             public void onNotSent() {
-                if (kept) {
+                if (persisted) {
                     pendingReload.restoreUnchanged(before);
                 } else {
                     pendingReload.add(groupId);
@@ -164,7 +181,7 @@ final class ShardRequests {
         }
     }
 
-    /** One timer for all, because time is up for them in the order in which they came. */
+    /** Schedules the single timer. One is enough, because requests time out in arrival order. */
     private void scheduleTimeout(long deadline) {
         timer = ports.scheduler()
                 .schedule(
@@ -180,7 +197,7 @@ final class ShardRequests {
         }
     }
 
-    /** Nobody waits any longer. */
+    /** Cancels the timer. Call it when no request is waiting. */
     void stop() {
         if (timer != null) {
             timer.cancel();

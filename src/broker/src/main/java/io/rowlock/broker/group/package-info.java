@@ -1,6 +1,9 @@
 /**
- * Consumer groups. A coordinator holds hash slots of the cluster; every group belongs to one slot. A group
- * decides without I/O; {@link io.rowlock.broker.group.store.GroupStore} keeps what was decided, and only then is it told to anybody.
+ * The group coordinator, which serves the groups in the hash slots that this node holds.
+ *
+ * <p>A request goes from {@link io.rowlock.broker.group.GroupCoordinator} to the shard of its group's slot. The group's
+ * state machine ({@code classic}) handles it without I/O and returns {@code effects}. The shard persists the change
+ * through its {@code queue} to the {@code store}, and only then responds.
  */
 @NullMarked
 package io.rowlock.broker.group;

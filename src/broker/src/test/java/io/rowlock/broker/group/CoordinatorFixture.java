@@ -52,8 +52,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's coordinator on simulated owners and time, with a store that can be disturbed; alone, or with others on the same
- * store. One thread.
+ * Runs a node's coordinator on simulated owners and time, with a store that can inject faults. Several nodes can share
+ * the store. Single-threaded.
  */
 final class CoordinatorFixture {
 
@@ -71,7 +71,7 @@ final class CoordinatorFixture {
 
     static final Duration TTL = Duration.ofSeconds(6);
 
-    /** What nodes have in common. */
+    /** The state that the nodes share. */
     private record World(
             SimClock clock,
             SimScheduler scheduler,
@@ -80,21 +80,21 @@ final class CoordinatorFixture {
             List<CoordinatorFixture> nodes,
             Map<Integer, Standing> states) {}
 
-    /** How a node stands under its latest registration. */
+    /** A node's state under its latest registration. */
     private record Standing(NodeState state, long brokerEpoch) {}
 
     final int nodeId;
     final SimClock clock;
     final SimScheduler scheduler;
-    /** Whether it may take slots of nodes whose lease has lapsed. */
-    boolean mayDepose = true;
-    /** Whether other nodes say that this one is not to be counted on. */
-    boolean cutOff;
+    /** Whether the node may take slots from nodes with an expired lease. */
+    boolean mayFence = true;
+    /** Whether the node is isolated from the store. */
+    boolean isolated;
 
     /** Whether the coordinator's clock throws. */
     boolean clockBroken;
 
-    /** Whether the process is stopped, by a signal, without knowing it. */
+    /** Whether the process is suspended, as by SIGSTOP. */
     boolean paused;
 
     private final SimRandom random;
@@ -152,7 +152,7 @@ final class CoordinatorFixture {
                 new HashMap<>());
     }
 
-    /** Nodes 1 to {@code number}, which know of each other; none has begun. */
+    /** Creates nodes 1 to {@code number}, which know each other. None is started. */
     static List<CoordinatorFixture> cluster(int number, SimRandom random) {
         CoordinatorFixture first = new CoordinatorFixture(random);
         for (int id = 2; id <= number; id++) {
@@ -176,7 +176,7 @@ final class CoordinatorFixture {
         return loaded;
     }
 
-    /** A process of the node begins; one that runs is gone without a word. */
+    /** Starts a process of the node. A running one is killed. */
     CoordinatorFixture start() {
         begin();
         run();
@@ -204,14 +204,14 @@ final class CoordinatorFixture {
         started.start(new Known()).thenRun(() -> loaded = true);
     }
 
-    /** The process takes the node's id anew, as one does that was deposed. */
+    /** Registers the process again, as a fenced node does. */
     void registerAgain() {
         brokerEpoch = register(nodeId);
         world.states().put(nodeId, new Standing(NodeState.ACTIVE, brokerEpoch));
         hear();
     }
 
-    /** The node hears what became of the others, and of itself. */
+    /** Refreshes the node's view of the cluster. */
     void hear() {
         if (!known.equals(world.states())) {
             known = Map.copyOf(world.states());
@@ -221,7 +221,7 @@ final class CoordinatorFixture {
         }
     }
 
-    /** Renews the lease, unless the node was deposed. */
+    /** Renews the lease, unless the node is fenced. */
     void renewLease() {
         if (is(world.states(), nodeId, NodeState.ACTIVE)) {
             metadata.renewLease(nodeId, brokerEpoch, TTL);
@@ -237,16 +237,16 @@ final class CoordinatorFixture {
         return running != null;
     }
 
-    boolean isDeposed() {
+    boolean isFenced() {
         return is(world.states(), nodeId, NodeState.FENCED);
     }
 
-    /** Another node has deposed this one: its registration counts no more. */
-    void depose() {
+    /** Fences this node's registration. */
+    void fence() {
         world.states().put(nodeId, new Standing(NodeState.FENCED, register(nodeId)));
     }
 
-    /** A stop by plan, which gives the lease back in the end. */
+    /** Performs a controlled shutdown, which ends by releasing the lease. */
     CompletionStage<Void> stop() {
         long epoch = brokerEpoch;
         return coordinator().stop().thenRun(() -> {
@@ -277,7 +277,7 @@ final class CoordinatorFixture {
                 .brokerEpoch();
     }
 
-    /** Whatever is queued runs, on all nodes. */
+    /** Runs all queued tasks on all nodes. */
     void run() {
         boolean any = true;
         while (any) {
@@ -296,14 +296,14 @@ final class CoordinatorFixture {
         return any;
     }
 
-    /** One task runs, of an owner that {@code choice} picks, if it has one. */
+    /** Runs the next task, if any, of the owner that {@code choice} selects. */
     void runOne(int choice) {
         if (!paused && !owners.isEmpty()) {
             owners.get(choice % owners.size()).runOne();
         }
     }
 
-    /** Time goes by; what is due meanwhile runs when it is due. */
+    /** Advances the clock, and runs each timer at its deadline. */
     void elapse(Duration duration) {
         run();
         long until = clock.monotonicNanos() + duration.toNanos();
@@ -317,7 +317,7 @@ final class CoordinatorFixture {
         run();
     }
 
-    // Requests; what they wait for comes with run()
+    // Requests. Their results arrive during run().
 
     Reply<ErrorCode> commit(String group, long offset) {
         return commit(group, STRANGER, offset);
@@ -340,7 +340,7 @@ final class CoordinatorFixture {
         return reply;
     }
 
-    /** What is committed for partition 0; -1 if nothing. */
+    /** Fetches the committed offset of partition 0, or -1. */
     long offset(String group) {
         Reply<OffsetFetchResult> reply = fetch(group);
         run();
@@ -462,14 +462,14 @@ final class CoordinatorFixture {
         return reply.get();
     }
 
-    /** What the store has, whatever the line to it is like. */
+    /** Reads the store directly, without faults. */
     List<GroupSnapshot> kept() {
         Set<Integer> all = IntStream.range(0, GroupSlots.COUNT).boxed().collect(Collectors.toSet());
         return kept.loadGroups(all).toCompletableFuture().join();
     }
 
-    /** The offset that the store has for a partition, whatever the line to it is like; -1 if none. */
-    long keptOffset(String group, int partition) {
+    /** Reads an offset from the store directly, without faults. Returns -1 if there is none. */
+    long storedOffset(String group, int partition) {
         return kept
                 .fetchOffsets(List.of(new CommittedOffsetQuery(group, null)))
                 .toCompletableFuture()
@@ -482,7 +482,7 @@ final class CoordinatorFixture {
                 .orElse(-1);
     }
 
-    /** Another node writes under what it holds, whatever this node's line to the store is like. */
+    /** Writes as another node under its own slots, without faults. */
     void writeElsewhere(Map<Integer, Long> held, List<GroupSnapshot> groups, List<OffsetCommit> commits) {
         Set<Integer> lost = new HashSet<>(
                 kept.writeGroups(held, groups).toCompletableFuture().join());
@@ -493,7 +493,7 @@ final class CoordinatorFixture {
         }
     }
 
-    /** Another node takes the slots of nodes whose leases have lapsed. */
+    /** Lets another node take the slots of nodes with an expired lease. */
     Map<Integer, Long> takeOver(int node) {
         long epoch = register(node);
         Map<Integer, Long> free = new HashMap<>();
@@ -507,7 +507,7 @@ final class CoordinatorFixture {
                 kept.takeSlots(node, epoch, free, true).toCompletableFuture().join());
     }
 
-    /** The nodes as this one has heard of them; those that a test registers beside it are no coordinators. */
+    /** This node's view of the cluster. Nodes that a test registers separately are not coordinators. */
     private final class Known implements CoordinatorCluster {
 
         @Override
@@ -522,12 +522,12 @@ final class CoordinatorFixture {
 
         @Override
         public boolean isIsolated() {
-            return cutOff;
+            return isolated;
         }
 
         @Override
         public boolean mayTakeExpiredSlots() {
-            return mayDepose;
+            return mayFence;
         }
 
         @Override

@@ -17,115 +17,115 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a coordinator tells, and when, while its store is away, comes back, or has given its slots to somebody else. */
+/** Tests a coordinator's responses during and after a store outage, and after it loses its slots. */
 class CoordinatorOutageTest {
 
     private static final ErrorCode TRY_AGAIN = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
-    private final CoordinatorFixture bench = new CoordinatorFixture().start();
+    private final CoordinatorFixture fixture = new CoordinatorFixture().start();
 
     @Test
-    void whoeverWaitsTooLongIsToldToTryAgain() {
-        int timersAtRest = bench.scheduler.pending();
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> underWay = bench.commit("a", 1);
-        bench.run();
-        bench.elapse(Duration.ofSeconds(1));
-        Reply<ErrorCode> queued = bench.commit("a", 2);
-        Reply<OffsetFetchResult> fetch = bench.fetch("a");
-        Reply<OffsetDeleteResult> none = bench.deleteOffsets("a");
-        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT.minusSeconds(1).minusNanos(1));
+    void aTimedOutRequestGetsARetriableError() {
+        int timersAtRest = fixture.scheduler.pending();
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> underWay = fixture.commit("a", 1);
+        fixture.run();
+        fixture.elapse(Duration.ofSeconds(1));
+        Reply<ErrorCode> queued = fixture.commit("a", 2);
+        Reply<OffsetFetchResult> fetch = fixture.fetch("a");
+        Reply<OffsetDeleteResult> none = fixture.deleteOffsets("a");
+        fixture.elapse(CoordinatorFixture.COMMIT_TIMEOUT.minusSeconds(1).minusNanos(1));
         assertThat(none.get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(underWay.waits()).isTrue();
-        bench.elapse(Duration.ofNanos(1));
+        fixture.elapse(Duration.ofNanos(1));
         assertThat(underWay.get()).isEqualTo(TRY_AGAIN);
         assertThat(queued.waits()).isTrue();
-        bench.elapse(Duration.ofSeconds(1));
+        fixture.elapse(Duration.ofSeconds(1));
         assertThat(queued.get()).isEqualTo(TRY_AGAIN);
         assertThat(fetch.get().error()).isEqualTo(TRY_AGAIN);
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
-        assertThat(bench.offset("a")).as("what was under way").isEqualTo(1);
-        bench.elapse(Duration.ofMinutes(1));
-        assertThat(bench.scheduler.pending())
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
+        assertThat(fixture.offset("a")).as("what was under way").isEqualTo(1);
+        fixture.elapse(Duration.ofMinutes(1));
+        assertThat(fixture.scheduler.pending())
                 .as("no timer without anybody who waits")
                 .isEqualTo(timersAtRest);
     }
 
     @Test
-    void groupsAreKeptWhenTheStoreComesBackAndMembersStayMeanwhile() {
-        MemberClaim member = bench.member("steady");
-        bench.store.cut();
-        Reply<ErrorCode> commit = bench.commit("steady", member, 1);
-        bench.run();
+    void membersSurviveAnOutageAndGroupsArePersistedAfterIt() {
+        MemberClaim member = fixture.member("steady");
+        fixture.store.cut();
+        Reply<ErrorCode> commit = fixture.commit("steady", member, 1);
+        fixture.run();
         assertThat(commit.get()).isEqualTo(TRY_AGAIN);
-        Reply<JoinResult> joined = bench.join("new", CoordinatorFixture.STRANGER);
+        Reply<JoinResult> joined = fixture.join("new", CoordinatorFixture.STRANGER);
         for (int second = 0; second < 60; second++) {
-            bench.elapse(Duration.ofSeconds(1));
-            Reply<ErrorCode> beat = bench.heartbeat("steady", member);
-            bench.run();
+            fixture.elapse(Duration.ofSeconds(1));
+            Reply<ErrorCode> beat = fixture.heartbeat("steady", member);
+            fixture.run();
             assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
         }
         assertThat(joined.waits()).isTrue();
-        bench.store.heal();
-        bench.elapse(Duration.ofSeconds(1));
+        fixture.store.heal();
+        fixture.elapse(Duration.ofSeconds(1));
         MemberClaim other = CoordinatorFixture.claim(joined.get());
-        Reply<SyncResult> synced = bench.sync("new", other);
-        Reply<ErrorCode> again = bench.commit("steady", member, 2);
-        bench.run();
+        Reply<SyncResult> synced = fixture.sync("new", other);
+        Reply<ErrorCode> again = fixture.commit("steady", member, 2);
+        fixture.run();
         assertThat(synced.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(again.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept()).extracting(GroupSnapshot::phase).containsOnly(ClassicGroupState.STABLE);
+        assertThat(fixture.kept()).extracting(GroupSnapshot::phase).containsOnly(ClassicGroupState.STABLE);
     }
 
     @Test
-    void whileTheStoreIsAwayItIsAskedOnlyNowAndThen() {
-        bench.store.cut();
-        bench.commit("a", 1);
-        bench.elapse(Duration.ofSeconds(2));
-        bench.store.asked.clear();
-        bench.elapse(Duration.ofSeconds(60));
-        assertThat(bench.store.asked).hasSizeBetween(50, 70).containsOnly("acquire");
+    void retriesBackOffDuringAnOutage() {
+        fixture.store.cut();
+        fixture.commit("a", 1);
+        fixture.elapse(Duration.ofSeconds(2));
+        fixture.store.asked.clear();
+        fixture.elapse(Duration.ofSeconds(60));
+        assertThat(fixture.store.asked).hasSizeBetween(50, 70).containsOnly("acquire");
     }
 
     @Test
-    void aStoreThatFailsRightAwayAgainIsNotStormed() {
-        bench.store.line = Line.CUT;
-        bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofSeconds(60));
-        assertThat(bench.store.asked.stream().filter("write [g]"::equals).count())
+    void retriesBackOffWhenTheStoreFailsAgainAtOnce() {
+        fixture.store.line = Line.CUT;
+        fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofSeconds(60));
+        assertThat(fixture.store.asked.stream().filter("write [g]"::equals).count())
                 .isBetween(40L, 80L);
     }
 
     @Test
-    void anAnswerThatWasLostIsAskedForAgain() {
-        bench.store.line = Line.ANSWER_LOST;
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
+    void aStatementWithALostResultIsRetried() {
+        fixture.store.line = Line.RESPONSE_LOST;
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
         assertThat(joined.waits()).isTrue();
-        bench.store.line = Line.WHOLE;
-        bench.elapse(Duration.ofSeconds(1));
+        fixture.store.line = Line.WHOLE;
+        fixture.elapse(Duration.ofSeconds(1));
         assertThat(joined.get().error()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept()).hasSize(1);
+        assertThat(fixture.kept()).hasSize(1);
     }
 
     @Test
-    void aStatementThatWasGivenUpOverwritesNothing() {
-        bench.store.line = Line.LATE;
-        Reply<ErrorCode> old = bench.commit("a", 10);
-        bench.run();
+    void anAbandonedStatementOverwritesNothing() {
+        fixture.store.line = Line.LATE;
+        Reply<ErrorCode> old = fixture.commit("a", 10);
+        fixture.run();
         assertThat(old.get()).isEqualTo(TRY_AGAIN);
-        bench.store.line = Line.WHOLE;
-        Reply<ErrorCode> next = bench.commit("a", 20);
-        bench.elapse(Duration.ofSeconds(1));
+        fixture.store.line = Line.WHOLE;
+        Reply<ErrorCode> next = fixture.commit("a", 20);
+        fixture.elapse(Duration.ofSeconds(1));
         assertThat(next.get()).isEqualTo(ErrorCode.NONE);
-        bench.store.land();
-        assertThat(bench.offset("a")).isEqualTo(20);
+        fixture.store.land();
+        assertThat(fixture.offset("a")).isEqualTo(20);
     }
 
     @Test
-    void aStatementOfAnotherShardIsWaitedForBeforeSlotsAreAcquiredAnew() {
+    void reacquiringSlotsWaitsForTheStatementsOfOtherShards() {
         CoordinatorFixture two = new CoordinatorFixture().shards(2).start();
         String even = groupIn(0);
         String odd = groupIn(1);
@@ -157,195 +157,195 @@ class CoordinatorOutageTest {
     }
 
     @Test
-    void oneThatMeetsADefectHarmsNoOther() {
-        bench.store.poison = commit -> commit.key().groupId().equals("bad");
-        bench.store.line = Line.HELD;
-        bench.commit("z", 0);
-        bench.run();
-        List<Reply<ErrorCode>> good = List.of(bench.commit("a", 1), bench.commit("b", 1));
-        Reply<ErrorCode> bad = bench.commit("bad", 1);
-        Reply<ErrorCode> last = bench.commit("c", 1);
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.elapse(Duration.ofSeconds(3));
+    void aFailingOperationDoesNotFailItsBatch() {
+        fixture.store.poison = commit -> commit.key().groupId().equals("bad");
+        fixture.store.line = Line.HELD;
+        fixture.commit("z", 0);
+        fixture.run();
+        List<Reply<ErrorCode>> good = List.of(fixture.commit("a", 1), fixture.commit("b", 1));
+        Reply<ErrorCode> bad = fixture.commit("bad", 1);
+        Reply<ErrorCode> last = fixture.commit("c", 1);
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.elapse(Duration.ofSeconds(3));
         assertThat(good).allMatch(reply -> reply.get() == ErrorCode.NONE);
         assertThat(bad.get()).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
         assertThat(last.get()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
-    void aGroupThatTakesTheStoreTooLongHarmsNoOther() {
-        bench.store.slow = group -> group.groupId().equals("slow");
-        bench.store.line = Line.HELD;
-        bench.commit("z", 0);
-        bench.run();
+    void aSlowGroupDoesNotAffectOthers() {
+        fixture.store.slow = group -> group.groupId().equals("slow");
+        fixture.store.line = Line.HELD;
+        fixture.commit("z", 0);
+        fixture.run();
         List<Reply<JoinResult>> good =
-                List.of(bench.join("a", CoordinatorFixture.STRANGER), bench.join("b", CoordinatorFixture.STRANGER));
-        Reply<JoinResult> slow = bench.join("slow", CoordinatorFixture.STRANGER);
-        bench.run();
-        Reply<ErrorCode> later = bench.commit("slow", 1);
-        bench.store.asked.clear();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.elapse(Duration.ofSeconds(4));
+                List.of(fixture.join("a", CoordinatorFixture.STRANGER), fixture.join("b", CoordinatorFixture.STRANGER));
+        Reply<JoinResult> slow = fixture.join("slow", CoordinatorFixture.STRANGER);
+        fixture.run();
+        Reply<ErrorCode> later = fixture.commit("slow", 1);
+        fixture.store.asked.clear();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.elapse(Duration.ofSeconds(4));
         assertThat(good).allMatch(reply -> reply.get().error() == ErrorCode.NONE);
         for (int i = 0; i < 20; i++) {
-            Reply<ErrorCode> commit = bench.commit("good" + i, i);
-            bench.elapse(Duration.ofSeconds(3));
+            Reply<ErrorCode> commit = fixture.commit("good" + i, i);
+            fixture.elapse(Duration.ofSeconds(3));
             assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
         }
         assertThat(slow.waits()).isTrue();
         assertThat(later.get()).isNotEqualTo(ErrorCode.NONE);
-        assertThat(bench.store.asked.stream().filter(words -> words.startsWith("write [") && words.contains("slow")))
+        assertThat(fixture.store.asked.stream().filter(words -> words.startsWith("write [") && words.contains("slow")))
                 .as("twice with others, then alone")
                 .startsWith("write [a, b, slow]", "write [a, b, slow]", "write [slow]", "write [slow]");
-        bench.store.slow = group -> false;
-        bench.elapse(Duration.ofSeconds(2));
+        fixture.store.slow = group -> false;
+        fixture.elapse(Duration.ofSeconds(2));
         assertThat(slow.get().error()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
-    void whatConcernsTheSlowGroupKeepsItsOrder() {
-        bench.store.slow = group -> true;
-        bench.join("slow", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofSeconds(3));
-        Reply<OffsetFetchResult> fetch = bench.fetch("slow");
-        Reply<OffsetFetchResult> other = bench.fetch("other");
-        bench.elapse(Duration.ofSeconds(2));
+    void operationsOfASlowGroupStayInOrder() {
+        fixture.store.slow = group -> true;
+        fixture.join("slow", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofSeconds(3));
+        Reply<OffsetFetchResult> fetch = fixture.fetch("slow");
+        Reply<OffsetFetchResult> other = fixture.fetch("other");
+        fixture.elapse(Duration.ofSeconds(2));
         assertThat(other.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(fetch.waits()).isTrue();
-        bench.store.slow = group -> false;
-        bench.elapse(Duration.ofSeconds(2));
+        fixture.store.slow = group -> false;
+        fixture.elapse(Duration.ofSeconds(2));
         assertThat(fetch.get().error()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
     void aDeletionThatMayNotHaveHappenedLeavesTheGroup() {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.line = Line.CUT;
-        Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        bench.run();
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.line = Line.CUT;
+        Reply<ErrorCode> deleted = fixture.deleteGroup("g");
+        fixture.run();
         assertThat(deleted.get()).isEqualTo(TRY_AGAIN);
-        bench.store.line = Line.WHOLE;
-        bench.elapse(Duration.ofSeconds(1));
-        assertThat(bench.offset("g")).isEqualTo(5);
-        Reply<ErrorCode> again = bench.deleteGroup("g");
-        bench.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.elapse(Duration.ofSeconds(1));
+        assertThat(fixture.offset("g")).isEqualTo(5);
+        Reply<ErrorCode> again = fixture.deleteGroup("g");
+        fixture.run();
         assertThat(again.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept()).isEmpty();
+        assertThat(fixture.kept()).isEmpty();
     }
 
     @Test
-    void aRestartKeepsGroupsAndMovesNobody() {
-        MemberClaim member = bench.member("g");
-        bench.commit("g", member, 5);
-        bench.run();
-        bench.start();
-        assertThat(bench.isLoaded()).isTrue();
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        Reply<ErrorCode> commit = bench.commit("g", member, 6);
-        bench.run();
+    void aRestartRetainsGroupsWithoutARebalance() {
+        MemberClaim member = fixture.member("g");
+        fixture.commit("g", member, 5);
+        fixture.run();
+        fixture.start();
+        assertThat(fixture.isLoaded()).isTrue();
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        Reply<ErrorCode> commit = fixture.commit("g", member, 6);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.offset("g")).isEqualTo(6);
+        assertThat(fixture.offset("g")).isEqualTo(6);
     }
 
     @Test
-    void clientsAreToldToWaitWhileGroupsAreLoaded() {
-        MemberClaim member = bench.member("g");
-        bench.store.control = Line.CUT;
-        bench.start();
-        assertThat(bench.isLoaded()).isFalse();
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        Reply<ErrorCode> commit = bench.commit("g", member, 6);
-        Reply<JoinResult> join = bench.join("g", member);
-        bench.run();
+    void requestsGetARetriableErrorWhileGroupsLoad() {
+        MemberClaim member = fixture.member("g");
+        fixture.store.control = Line.CUT;
+        fixture.start();
+        assertThat(fixture.isLoaded()).isFalse();
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        Reply<ErrorCode> commit = fixture.commit("g", member, 6);
+        Reply<JoinResult> join = fixture.join("g", member);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(TRY_AGAIN);
         assertThat(commit.get()).isEqualTo(TRY_AGAIN);
         assertThat(join.get().error()).isEqualTo(TRY_AGAIN);
-        assertThat(bench.list().error()).isEqualTo(TRY_AGAIN);
-        assertThat(bench.coordinator().coordinatorNodeId("g")).isEqualTo(1);
-        bench.store.heal();
-        bench.elapse(Duration.ofSeconds(1));
-        assertThat(bench.isLoaded()).isTrue();
-        Reply<ErrorCode> later = bench.heartbeat("g", member);
-        bench.run();
+        assertThat(fixture.list().error()).isEqualTo(TRY_AGAIN);
+        assertThat(fixture.coordinator().coordinatorNodeId("g")).isEqualTo(1);
+        fixture.store.heal();
+        fixture.elapse(Duration.ofSeconds(1));
+        assertThat(fixture.isLoaded()).isTrue();
+        Reply<ErrorCode> later = fixture.heartbeat("g", member);
+        fixture.run();
         assertThat(later.get()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
-    void whatAnotherNodeHasTakenIsDropped() {
-        MemberClaim member = bench.member("g");
-        bench.commit("g", member, 5);
-        bench.elapse(Duration.ofSeconds(7));
-        assertThat(bench.takeOver(2)).hasSize(GroupSlots.COUNT);
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> commit = bench.commit("g", member, 6);
-        Reply<JoinResult> waiting = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.run();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+    void slotsTakenByAnotherNodeAreUnloaded() {
+        MemberClaim member = fixture.member("g");
+        fixture.commit("g", member, 5);
+        fixture.elapse(Duration.ofSeconds(7));
+        assertThat(fixture.takeOver(2)).hasSize(GroupSlots.COUNT);
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> commit = fixture.commit("g", member, 6);
+        Reply<JoinResult> waiting = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(commit.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assertThat(waiting.get().error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        bench.run();
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        assertThat(bench.coordinator().coordinatorNodeId("g")).isNotEqualTo(1);
-        assertThat(bench.keptOffset("g", 0)).isEqualTo(5);
+        assertThat(fixture.coordinator().coordinatorNodeId("g")).isNotEqualTo(1);
+        assertThat(fixture.storedOffset("g", 0)).isEqualTo(5);
     }
 
     @Test
     void slotsThatAreFreeAgainAreTakenBackAndTheirGroupsLoaded() {
-        MemberClaim member = bench.member("g");
-        bench.elapse(Duration.ofSeconds(7));
-        bench.takeOver(2);
-        Reply<ErrorCode> refused = bench.commit("g", member, 6);
-        bench.run();
+        MemberClaim member = fixture.member("g");
+        fixture.elapse(Duration.ofSeconds(7));
+        fixture.takeOver(2);
+        Reply<ErrorCode> refused = fixture.commit("g", member, 6);
+        fixture.run();
         assertThat(refused.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        bench.elapse(Duration.ofSeconds(10));
-        assertThat(bench.coordinator().coordinatorNodeId("g")).isEqualTo(1);
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        bench.run();
+        fixture.elapse(Duration.ofSeconds(10));
+        assertThat(fixture.coordinator().coordinatorNodeId("g")).isEqualTo(1);
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
-    void theStopKeepsWhatWasAcceptedAndTellsWhoeverWaits() {
-        bench.member("g");
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> commit = bench.commit("a", 1);
-        Reply<JoinResult> waiting = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.run();
+    void shutdownPersistsAcceptedOperationsAndFailsWaitingRequests() {
+        fixture.member("g");
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> commit = fixture.commit("a", 1);
+        Reply<JoinResult> waiting = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.run();
         boolean[] stopped = {false};
-        bench.coordinator().stop().thenRun(() -> stopped[0] = true);
-        Reply<ErrorCode> tooLate = bench.commit("a", 2);
-        bench.run();
+        fixture.coordinator().stop().thenRun(() -> stopped[0] = true);
+        Reply<ErrorCode> tooLate = fixture.commit("a", 2);
+        fixture.run();
         assertThat(stopped[0]).isFalse();
         assertThat(tooLate.get()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(stopped[0]).isTrue();
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
         assertThat(waiting.get().error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 
     @Test
-    void theStopDoesNotWaitForAStoreThatIsAway() {
-        bench.store.cut();
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
+    void shutdownDoesNotWaitForAnUnreachableStore() {
+        fixture.store.cut();
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
         boolean[] stopped = {false};
-        bench.coordinator().stop().thenRun(() -> stopped[0] = true);
-        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT.minusNanos(1));
+        fixture.coordinator().stop().thenRun(() -> stopped[0] = true);
+        fixture.elapse(CoordinatorFixture.COMMIT_TIMEOUT.minusNanos(1));
         assertThat(stopped[0]).isFalse();
-        bench.elapse(Duration.ofNanos(1));
+        fixture.elapse(Duration.ofNanos(1));
         assertThat(stopped[0]).isTrue();
         assertThat(joined.get().error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        int asked = bench.store.asked.size();
-        bench.elapse(Duration.ofMinutes(1));
-        assertThat(bench.store.asked).hasSizeLessThanOrEqualTo(asked + 1);
+        int asked = fixture.store.asked.size();
+        fixture.elapse(Duration.ofMinutes(1));
+        assertThat(fixture.store.asked).hasSizeLessThanOrEqualTo(asked + 1);
     }
 }

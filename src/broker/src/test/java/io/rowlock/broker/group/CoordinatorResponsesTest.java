@@ -19,23 +19,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which answers wait until a group is kept, and how many. */
+/** Tests which responses wait for a group write, and their limits. */
 class CoordinatorResponsesTest {
 
     private static final MemberClaim RETURNING = new MemberClaim("", "instance", -1);
 
-    private final CoordinatorFixture bench = new CoordinatorFixture().start();
+    private final CoordinatorFixture fixture = new CoordinatorFixture().start();
 
     @Test
-    void whoeverIsTurnedDownDoesNotWaitForTheStore() {
-        bench.store.line = Line.CUT;
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(10));
+    void aRejectionDoesNotWaitForTheStore() {
+        fixture.store.line = Line.CUT;
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(10));
         MemberClaim nobody = new MemberClaim("nobody", null, 1);
-        Reply<SyncResult> synced = bench.sync("g", nobody);
-        Reply<JoinResult> rejoined = bench.join("g", nobody);
-        Reply<LeaveResult> left = bench.leave("g", nobody);
-        bench.run();
+        Reply<SyncResult> synced = fixture.sync("g", nobody);
+        Reply<JoinResult> rejoined = fixture.join("g", nobody);
+        Reply<LeaveResult> left = fixture.leave("g", nobody);
+        fixture.run();
         assertThat(synced.get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(rejoined.get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(left.get().members())
@@ -45,10 +45,10 @@ class CoordinatorResponsesTest {
     }
 
     @Test
-    void whoeverIsInvitedDoesNotWaitForTheStore() {
-        bench.store.locked = "g"::equals;
-        bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(10));
+    void aPendingMemberDoesNotWaitForTheStore() {
+        fixture.store.locked = "g"::equals;
+        fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(10));
         assertThat(invite("g").error()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
     }
 
@@ -57,141 +57,142 @@ class CoordinatorResponsesTest {
         JoinCommand command = new TestMember(new ClassicGroupFixture())
                 .knownMemberIdRequired()
                 .command();
-        bench.coordinator().onGroup(group, true, Runnable::run, (met, now) -> met.join(command, now, reply), error -> {
-            throw new AssertionError(error);
-        });
-        bench.run();
+        fixture.coordinator()
+                .onGroup(group, true, Runnable::run, (met, now) -> met.join(command, now, reply), error -> {
+                    throw new AssertionError(error);
+                });
+        fixture.run();
         return reply.get();
     }
 
     @Test
-    void whoeverAsksAgainTakesThePlaceOfItsOlderRequest() {
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
+    void aRetryReplacesTheOlderRequest() {
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
         MemberClaim member = CoordinatorFixture.claim(joined.get());
-        bench.store.line = Line.HELD;
-        Reply<SyncResult> synced = bench.sync("g", member);
+        fixture.store.line = Line.HELD;
+        Reply<SyncResult> synced = fixture.sync("g", member);
         for (int i = 0; i < DeferredResponseQuota.GROUP_MAX; i++) {
             Reply<SyncResult> older = synced;
-            synced = bench.sync("g", member);
-            bench.run();
+            synced = fixture.sync("g", member);
+            fixture.run();
             assertThat(older.get().error()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
         }
-        Reply<JoinResult> rejoined = bench.join("g", member);
+        Reply<JoinResult> rejoined = fixture.join("g", member);
         for (int i = 0; i < DeferredResponseQuota.GROUP_MAX; i++) {
             Reply<JoinResult> older = rejoined;
-            rejoined = bench.join("g", member);
-            bench.run();
+            rejoined = fixture.join("g", member);
+            fixture.run();
             assertThat(older.get().error()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
         }
         assertThat(synced.waits()).isTrue();
         assertThat(rejoined.waits()).isTrue();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(synced.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(rejoined.get().error()).isEqualTo(ErrorCode.NONE);
     }
 
-    /** A static member that has lost its member id asks as another one each time. */
+    /** A static member without its member id counts as a new member on each request. */
     private List<Reply<JoinResult>> fillShare(String group) {
         List<Reply<JoinResult>> waiting = new ArrayList<>();
         for (int i = 0; i < DeferredResponseQuota.GROUP_MAX; i++) {
-            waiting.add(bench.join(group, RETURNING));
+            waiting.add(fixture.join(group, RETURNING));
         }
-        bench.elapse(Duration.ofMillis(1));
+        fixture.elapse(Duration.ofMillis(1));
         assertThat(waiting).allMatch(Reply::waits);
         return waiting;
     }
 
     @Test
-    void aGroupThatSomebodyHasLockedLeavesTheOthersTheirRoom() {
-        bench.store.locked = "g"::equals;
+    void aLockedGroupDoesNotExhaustTheShardQuota() {
+        fixture.store.locked = "g"::equals;
         List<Reply<JoinResult>> waiting = new ArrayList<>();
         for (int i = 0; i < DeferredResponseQuota.SHARD_MAX; i++) {
-            waiting.add(bench.join("g", CoordinatorFixture.STRANGER));
+            waiting.add(fixture.join("g", CoordinatorFixture.STRANGER));
         }
-        bench.elapse(Duration.ofMillis(1));
-        bench.member("another");
+        fixture.elapse(Duration.ofMillis(1));
+        fixture.member("another");
         assertThat(waiting).allMatch(Reply::waits);
     }
 
     @Test
-    void aGroupMayHaveItsShareAndOneAnswerForEachMember() {
-        bench.store.locked = "g"::equals;
+    void aGroupHasItsQuotaPlusOneResponsePerMember() {
+        fixture.store.locked = "g"::equals;
         fillShare("g");
-        Reply<JoinResult> ofTheMember = bench.join("g", RETURNING);
-        Reply<JoinResult> tooMuch = bench.join("g", RETURNING);
-        bench.run();
+        Reply<JoinResult> ofTheMember = fixture.join("g", RETURNING);
+        Reply<JoinResult> tooMuch = fixture.join("g", RETURNING);
+        fixture.run();
         assertThat(ofTheMember.waits()).isTrue();
         assertThat(tooMuch.get().error()).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
-    /** Java clients that are turned down here join again, and with them everybody has to. */
+    /** A Java client that is rejected here rejoins, which forces all members to rejoin. */
     @Test
     void theLastMemberOfALargeGroupWaitsWithTheOthers() {
         List<Reply<JoinResult>> joined = new ArrayList<>();
         for (int i = 0; i <= DeferredResponseQuota.GROUP_MAX; i++) {
-            joined.add(bench.join("g", CoordinatorFixture.STRANGER));
+            joined.add(fixture.join("g", CoordinatorFixture.STRANGER));
         }
-        bench.elapse(Duration.ofMillis(1));
+        fixture.elapse(Duration.ofMillis(1));
         List<MemberClaim> members = joined.stream()
                 .map(each -> CoordinatorFixture.claim(each.get()))
                 .toList();
-        bench.store.line = Line.HELD;
+        fixture.store.line = Line.HELD;
         List<Reply<SyncResult>> synced = new ArrayList<>();
         for (MemberClaim member : members.subList(0, DeferredResponseQuota.GROUP_MAX)) {
-            synced.add(bench.sync("g", member));
+            synced.add(fixture.sync("g", member));
         }
-        bench.run();
-        synced.add(bench.sync("g", members.get(DeferredResponseQuota.GROUP_MAX)));
-        bench.run();
+        fixture.run();
+        synced.add(fixture.sync("g", members.get(DeferredResponseQuota.GROUP_MAX)));
+        fixture.run();
         assertThat(synced).allMatch(Reply::waits);
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(synced).extracting(each -> each.get().error()).containsOnly(ErrorCode.NONE);
     }
 
     @Test
-    void soManyAnswersWaitAndNoMore() {
-        MemberClaim member = bench.member("before");
-        bench.store.line = Line.HELD;
+    void deferredResponsesAreLimited() {
+        MemberClaim member = fixture.member("before");
+        fixture.store.line = Line.HELD;
         List<Reply<JoinResult>> waiting = new ArrayList<>();
         for (int i = 0; i < DeferredResponseQuota.SHARD_MAX / DeferredResponseQuota.GROUP_MAX; i++) {
             waiting.addAll(fillShare("g" + i));
         }
-        Reply<JoinResult> tooMuch = bench.join("another", CoordinatorFixture.STRANGER);
-        Reply<ErrorCode> beat = bench.heartbeat("before", member);
-        bench.run();
+        Reply<JoinResult> tooMuch = fixture.join("another", CoordinatorFixture.STRANGER);
+        Reply<ErrorCode> beat = fixture.heartbeat("before", member);
+        fixture.run();
         assertThat(tooMuch.get().error()).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
         assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(waiting).noneMatch(Reply::waits);
-        bench.member("another");
+        fixture.member("another");
     }
 
     @Test
-    void answersThatAreRefusedWaitNoLonger() {
-        bench.store.line = Line.HELD;
+    void failedResponsesReleaseTheQuota() {
+        fixture.store.line = Line.HELD;
         List<Reply<JoinResult>> waiting = fillShare("g");
-        bench.store.failHeld(new IllegalStateException("defect"));
-        bench.store.line = Line.WHOLE;
-        bench.elapse(Duration.ofSeconds(3));
+        fixture.store.failHeld(new IllegalStateException("defect"));
+        fixture.store.line = Line.WHOLE;
+        fixture.elapse(Duration.ofSeconds(3));
         assertThat(waiting).noneMatch(Reply::waits);
-        bench.member("g");
+        fixture.member("g");
     }
 
     @Test
-    void aGroupWhoseRuleIsBrokenWhenSomethingIsDueIsCalledAgain() {
-        bench.member("g");
-        bench.clockBroken = true;
-        bench.elapse(Duration.ofSeconds(20));
-        assertThat(bench.kept()).extracting(GroupSnapshot::phase).containsExactly(ClassicGroupState.STABLE);
-        bench.clockBroken = false;
-        bench.elapse(Duration.ofSeconds(3));
-        assertThat(bench.kept()).extracting(GroupSnapshot::phase).containsExactly(ClassicGroupState.EMPTY);
+    void aTimerThatThrowsIsScheduledAgain() {
+        fixture.member("g");
+        fixture.clockBroken = true;
+        fixture.elapse(Duration.ofSeconds(20));
+        assertThat(fixture.kept()).extracting(GroupSnapshot::phase).containsExactly(ClassicGroupState.STABLE);
+        fixture.clockBroken = false;
+        fixture.elapse(Duration.ofSeconds(3));
+        assertThat(fixture.kept()).extracting(GroupSnapshot::phase).containsExactly(ClassicGroupState.EMPTY);
     }
 }

@@ -23,10 +23,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What one seed makes happen to the coordinators of three nodes: clients that commit, join and ask any of them, a store that
- * stalls, fails, loses answers and lets statements arrive late, nodes that are killed, stop by plan, are paused, deposed, and
- * come back, and news that reach each node when they will. Throughout, what was acknowledged is kept, and never replaced by
- * anything older. In the end slots are spread evenly, and every node knows over whom.
+ * Simulates the coordinators of 3 nodes from one seed. Clients commit, join and query on any node. The store stalls,
+ * fails, loses results and runs statements late. Nodes are killed, shut down, paused, fenced and restarted, and
+ * metadata reaches each node with a random delay.
+ *
+ *
+ * <p>An acknowledged commit must never be lost or overwritten by an older one. In the end the slots must be spread
+ * evenly, and every node must know their holders.
  */
 final class CoordinatorSimulation {
 
@@ -38,7 +41,8 @@ final class CoordinatorSimulation {
             ErrorCode.UNKNOWN_MEMBER_ID,
             ErrorCode.ILLEGAL_GENERATION,
             ErrorCode.REBALANCE_IN_PROGRESS);
-    private static final List<Line> FAULTS = List.of(Line.CUT, Line.TIMED_OUT, Line.ANSWER_LOST, Line.HELD, Line.LATE);
+    private static final List<Line> FAULTS =
+            List.of(Line.CUT, Line.TIMED_OUT, Line.RESPONSE_LOST, Line.HELD, Line.LATE);
     private static final int GROUPS = 4;
     private static final int PARTITIONS = 2;
     private static final int IN_FLIGHT_MAX = 12;
@@ -57,7 +61,7 @@ final class CoordinatorSimulation {
         }
     }
 
-    /** Something asked of a node, and what to do with the answer. */
+    /** A request to a node, with the handler of its result. */
     private record Asked(CoordinatorFixture node, Reply<?> reply, Runnable onAnswer) {}
 
     private final SimRandom random;
@@ -95,7 +99,7 @@ final class CoordinatorSimulation {
         return moves;
     }
 
-    /** How often each answer came. */
+    /** How often each result occurred. */
     Map<ErrorCode, Integer> answers() {
         return answers;
     }
@@ -139,11 +143,11 @@ final class CoordinatorSimulation {
 
     private void disturb(CoordinatorFixture node, int what) {
         if (what < 988) {
-            node.mayDepose = random.chance(800);
+            node.mayFence = random.chance(800);
         } else if (what < 991) {
             node.paused = !node.paused;
         } else if (what < 993) {
-            node.depose();
+            node.fence();
         } else if (what < 995) {
             if (!stopped.contains(node)) {
                 node.registerAgain();
@@ -159,7 +163,7 @@ final class CoordinatorSimulation {
         }
     }
 
-    /** Whoever waited for the former process never hears of it again. */
+    /** Requests to the former process never get a response. */
     private void begin(CoordinatorFixture node) {
         inFlight.removeIf(asked -> asked.node() == node);
         stopped.remove(node);
@@ -171,7 +175,7 @@ final class CoordinatorSimulation {
         any.elapse(time);
     }
 
-    /** Only who does not know yet that it lost the slot does not know a group that has members. */
+    /** A group with members can be unknown only to a node that has lost the slot without noticing. */
     private void checkOutdated(CoordinatorFixture node, String group) {
         int slot = GroupSlots.of(group);
         if (before.get(slot) == node.nodeId && beforeThat.get(slot) == node.nodeId) {
@@ -201,7 +205,7 @@ final class CoordinatorSimulation {
         return inFlight.size() >= IN_FLIGHT_MAX;
     }
 
-    /** Mostly where it should go, sometimes anywhere. */
+    /** Usually picks the coordinator, and sometimes any node. */
     private <A> void ask(String group, Function<CoordinatorFixture, Reply<A>> question, Consumer<A> onAnswer) {
         CoordinatorFixture asked = nodes.get(random.nextInt(NODES));
         int told = asked.coordinator().coordinatorNodeId(group);
@@ -316,7 +320,7 @@ final class CoordinatorSimulation {
         }
         inFlight = waiting;
         for (Key key : allKeys()) {
-            long kept = any.keptOffset(key.group, key.partition);
+            long kept = any.storedOffset(key.group, key.partition);
             if (kept < key.acknowledged || kept > key.last) {
                 throw new AssertionError(key.group + "-" + key.partition + " is at " + kept + ", acknowledged "
                         + key.acknowledged + ", asked for " + key.last);
@@ -337,17 +341,17 @@ final class CoordinatorSimulation {
         });
     }
 
-    /** All is well again: whoever waits is answered, slots are spread, and commits are taken. */
+    /** Ends all faults. Waiting requests must complete, slots must be spread, and commits must succeed. */
     private void settle() {
         for (CoordinatorFixture node : nodes) {
             node.store.heal();
             node.store.letGo();
             node.store.land();
             node.paused = false;
-            node.mayDepose = true;
+            node.mayFence = true;
             if (stopped.contains(node)) {
                 begin(node);
-            } else if (node.isDeposed()) {
+            } else if (node.isFenced()) {
                 node.registerAgain();
             }
         }
@@ -365,7 +369,7 @@ final class CoordinatorSimulation {
             CoordinatorFixture node = nodes.get(any.coordinator().coordinatorNodeId(key.group) - 1);
             Reply<ErrorCode> commit = node.commit(key.group, CoordinatorFixture.STRANGER, key.partition, offset);
             any.run();
-            if (commit.get() != ErrorCode.NONE || any.keptOffset(key.group, key.partition) != offset) {
+            if (commit.get() != ErrorCode.NONE || any.storedOffset(key.group, key.partition) != offset) {
                 throw new AssertionError("Commits are not taken any more: " + commit.get());
             }
         }

@@ -14,7 +14,7 @@ class CoordinatorSimulationTest {
     private static final int STEPS = 1_000;
 
     @Test
-    void whatWasAcknowledgedIsKeptAndNeverReplacedByAnythingOlder() {
+    void acknowledgedCommitsAreNeverLostOrOverwrittenByOlderOnes() {
         Map<ErrorCode, Integer> answers = new EnumMap<>(ErrorCode.class);
         int moves = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {

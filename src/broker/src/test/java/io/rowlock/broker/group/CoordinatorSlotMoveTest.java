@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** How slots, and groups with them, move between three coordinators. */
+/** Tests how slots and their groups move between 3 coordinators. */
 class CoordinatorSlotMoveTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -31,7 +31,7 @@ class CoordinatorSlotMoveTest {
     private final CoordinatorFixture two = nodes.get(1);
     private final CoordinatorFixture three = nodes.get(2);
 
-    /** Nodes begin one after the other; each is heard of. */
+    /** Starts the nodes one by one, and lets the others see each. */
     private void start(CoordinatorFixture... starting) {
         for (CoordinatorFixture node : starting) {
             node.begin();
@@ -39,7 +39,7 @@ class CoordinatorSlotMoveTest {
         }
     }
 
-    /** Time passes, with leases renewed and news heard by everybody that runs. */
+    /** Advances the clock while all running nodes renew their leases and refresh their metadata. */
     private void pass(Duration time) {
         for (long left = time.toMillis(); left > 0; left -= 500) {
             for (CoordinatorFixture node : nodes) {
@@ -123,7 +123,7 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void theWrongNodeRefusesWhateverIsAsked() {
+    void aNonCoordinatorRejectsEveryRequest() {
         start(one, two, three);
         String group = groupOf(two);
         MemberClaim member = two.member(group);
@@ -147,11 +147,13 @@ class CoordinatorSlotMoveTest {
                         described.get().error()))
                 .containsOnly(ErrorCode.NOT_COORDINATOR);
         assertThat(one.list()).isEqualTo(new GroupListResult(ErrorCode.NONE, List.of()));
-        assertThat(two.list().groups()).extracting(GroupOverview::groupId).containsExactly(group);
+        assertThat(two.list().groups())
+                .extracting(GroupListResult.Entry::groupId)
+                .containsExactly(group);
     }
 
     @Test
-    void aCoordinatorThatOthersMayHaveReplacedAnswersNobodyUntilTheStoreIsBack() {
+    void anIsolatedCoordinatorServesNoGroupsUntilTheStoreIsBack() {
         start(one, two, three);
         String group = groupOf(two);
         MemberClaim member = two.member(group);
@@ -161,7 +163,7 @@ class CoordinatorSlotMoveTest {
         Reply<ErrorCode> before = two.heartbeat(group, member);
         two.run();
         assertThat(before.get()).isEqualTo(ErrorCode.NONE);
-        two.cutOff = true;
+        two.isolated = true;
         pass(SOON);
         Reply<ErrorCode> during = two.heartbeat(group, member);
         two.run();
@@ -169,7 +171,7 @@ class CoordinatorSlotMoveTest {
         assertThat(two.coordinator().coordinatorNodeId(group)).isEqualTo(SlotHolder.NO_NODE);
         two.store.line = FaultyGroupStore.Line.WHOLE;
         two.store.control = FaultyGroupStore.Line.WHOLE;
-        two.cutOff = false;
+        two.isolated = false;
         pass(Duration.ofSeconds(5));
         CoordinatorFixture holder = holder(group);
         Reply<ErrorCode> after = holder.heartbeat(group, member);
@@ -178,17 +180,17 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void aLoneCoordinatorThatWasCutOffTakesItsGroupsBackByItself() {
+    void aSingleCoordinatorReacquiresItsGroupsAfterIsolation() {
         start(one);
         MemberClaim member = one.member("g");
         one.store.cut();
-        one.cutOff = true;
+        one.isolated = true;
         pass(SOON);
         Reply<ErrorCode> during = one.heartbeat("g", member);
         one.run();
         assertThat(during.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
         one.store.heal();
-        one.cutOff = false;
+        one.isolated = false;
         pass(Duration.ofSeconds(5));
         Reply<ErrorCode> after = one.heartbeat("g", member);
         one.run();
@@ -196,7 +198,7 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void membersGoOnWhereTheyWereWhenTheirCoordinatorIsDeposed() {
+    void membersContinueWhenTheirCoordinatorIsFenced() {
         start(one, two, three);
         String group = groupOf(two);
         MemberClaim member = two.member(group);
@@ -204,7 +206,7 @@ class CoordinatorSlotMoveTest {
         two.run();
         assertThat(before.get()).isEqualTo(ErrorCode.NONE);
         two.paused = true;
-        two.depose();
+        two.fence();
         pass(SOON);
         CoordinatorFixture next = holder(group);
         assertThat(next).isNotSameAs(two);
@@ -218,7 +220,7 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void whatADeposedCoordinatorStillHadToDoIsVoidAndItComesBackWithItsShare() {
+    void aFencedCoordinatorWritesNothingAndRegainsItsShareOnReturn() {
         start(one, two, three);
         String group = groupOf(two);
         MemberClaim member = two.member(group);
@@ -227,7 +229,7 @@ class CoordinatorSlotMoveTest {
         two.run();
         two.paused = true;
         Reply<ErrorCode> queued = two.commit(group, member, 8);
-        two.depose();
+        two.fence();
         pass(SOON);
         CoordinatorFixture next = holder(group);
         Reply<ErrorCode> commit = next.commit(group, member, 9);
@@ -242,20 +244,20 @@ class CoordinatorSlotMoveTest {
         Reply<ErrorCode> beat = two.heartbeat(group, member);
         two.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        assertThat(one.keptOffset(group, 0)).isEqualTo(9);
+        assertThat(one.storedOffset(group, 0)).isEqualTo(9);
         two.registerAgain();
         pass(SOON);
         assertThat(shares()).containsExactly(22L, 21L, 21L);
-        assertThat(one.keptOffset(group, 0)).isEqualTo(9);
+        assertThat(one.storedOffset(group, 0)).isEqualTo(9);
     }
 
     @Test
-    void whoIsDeposedDropsItsGroupsBeforeAnybodyTakesThem() {
+    void aFencedNodeUnloadsItsGroupsBeforeTheyAreTaken() {
         start(one, two, three);
         String group = groupOf(three);
         MemberClaim member = three.member(group);
         List<Long> epochs = one.epochs();
-        three.depose();
+        three.fence();
         three.hear();
         three.run();
         assertThat(one.epochs()).isEqualTo(epochs);
@@ -272,7 +274,7 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void aStopByPlanGivesSlotsOverAndTellsThoseThatWait() {
+    void aControlledShutdownReleasesSlotsAndFailsWaitingRequests() {
         start(one, two, three);
         String group = groupOf(two);
         MemberClaim member = two.member(group);
@@ -310,7 +312,7 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void aRestartWithinTheLeaseIsNothingToOthers() {
+    void aRestartWithinTheLeaseMovesNoSlots() {
         start(one, two, three);
         List<Integer> holders = one.holders();
         List<Long> epochs = one.epochs();
@@ -327,7 +329,7 @@ class CoordinatorSlotMoveTest {
         start(one, two);
         three.registerAgain();
         two.paused = true;
-        two.depose();
+        two.fence();
         pass(Duration.ofMillis(500));
         assertThat(shares()).containsExactly(32L, 32L, 0L);
         pass(SlotSelector.ORPHAN_TIMEOUT.plus(SOON));
@@ -337,20 +339,20 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
-    void aLapsedLeaseCountsOnlyForThoseThatMayJudge() {
+    void anExpiredLeaseCountsOnlyForNodesWithAStableConnection() {
         start(one, two, three);
         two.paused = true;
-        one.mayDepose = false;
-        three.mayDepose = false;
+        one.mayFence = false;
+        three.mayFence = false;
         pass(CoordinatorFixture.TTL.plus(SOON));
         assertThat(shares()).containsExactly(22L, 21L, 21L);
-        three.mayDepose = true;
+        three.mayFence = true;
         pass(SlotSelector.ORPHAN_TIMEOUT.plus(SOON));
         assertThat(one.holders()).doesNotContain(2);
     }
 
     @Test
-    void aSlotInWhichSomebodyWritesForLongIsWaitedForTheNextTime() {
+    void aLockedSlotIsWaitedForOnTheNextAttempt() {
         start(one);
         List<Boolean> patience = new ArrayList<>();
         two.store.onTake = patience::add;

@@ -25,83 +25,83 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a coordinator tells, and when, while its store answers. */
+/** Tests a coordinator's responses, and their timing, with a healthy store. */
 class CoordinatorTest {
 
-    private final CoordinatorFixture bench = new CoordinatorFixture().start();
+    private final CoordinatorFixture fixture = new CoordinatorFixture().start();
 
     private List<String> statements() {
-        List<String> asked = new ArrayList<>(bench.store.asked);
-        bench.store.asked.clear();
+        List<String> asked = new ArrayList<>(fixture.store.asked);
+        fixture.store.asked.clear();
         return asked;
     }
 
     @Test
-    void aMemberHearsOfItsGenerationWhenThatIsKept() {
-        bench.store.line = Line.HELD;
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
+    void aJoinCompletesOnceTheGenerationIsPersisted() {
+        fixture.store.line = Line.HELD;
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
         assertThat(joined.waits()).isTrue();
-        assertThat(bench.kept()).isEmpty();
-        bench.store.letGo();
-        bench.run();
-        while (joined.waits() && bench.store.heldStatements() > 0) {
-            bench.store.letGo();
-            bench.run();
+        assertThat(fixture.kept()).isEmpty();
+        fixture.store.letGo();
+        fixture.run();
+        while (joined.waits() && fixture.store.heldStatements() > 0) {
+            fixture.store.letGo();
+            fixture.run();
         }
         assertThat(joined.get().error()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept())
+        assertThat(fixture.kept())
                 .extracting(GroupSnapshot::generation)
                 .containsExactly(joined.get().generation());
     }
 
     @Test
-    void neitherAHeartbeatNorWhoeverIsTurnedDownWaitsForWhatIsNotKeptYet() {
-        MemberClaim member = bench.member("g");
-        bench.store.line = Line.HELD;
-        Reply<JoinResult> second = bench.join("g", CoordinatorFixture.STRANGER);
-        Reply<SyncResult> stale = bench.sync("g", new MemberClaim("nobody", null, 1));
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        bench.run();
+    void heartbeatsAndRejectionsDoNotWaitForAPendingWrite() {
+        MemberClaim member = fixture.member("g");
+        fixture.store.line = Line.HELD;
+        Reply<JoinResult> second = fixture.join("g", CoordinatorFixture.STRANGER);
+        Reply<SyncResult> stale = fixture.sync("g", new MemberClaim("nobody", null, 1));
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
-        assertThat(bench.store.heldStatements()).isEqualTo(1);
+        assertThat(fixture.store.heldStatements()).isEqualTo(1);
         assertThat(stale.get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(second.waits()).isTrue();
     }
 
     @Test
-    void whatComesWhileAStatementIsUnderWayGoesTogether() {
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> first = bench.commit("a", 1);
-        bench.run();
-        List<Reply<ErrorCode>> others = List.of(bench.commit("a", 2), bench.commit("b", 3), bench.commit("c", 4));
-        bench.run();
+    void operationsAreBatchedWhileAStatementIsInFlight() {
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> first = fixture.commit("a", 1);
+        fixture.run();
+        List<Reply<ErrorCode>> others = List.of(fixture.commit("a", 2), fixture.commit("b", 3), fixture.commit("c", 4));
+        fixture.run();
         assertThat(first.waits()).isTrue();
-        bench.store.letGo();
-        bench.run();
+        fixture.store.letGo();
+        fixture.run();
         assertThat(first.get()).isEqualTo(ErrorCode.NONE);
         assertThat(others).allMatch(Reply::waits);
-        bench.store.letGo();
-        bench.run();
+        fixture.store.letGo();
+        fixture.run();
         assertThat(others).allMatch(other -> other.get() == ErrorCode.NONE);
         assertThat(statements()).containsSubsequence("commit [a=1]", "commit [a=2, b=3, c=4]");
     }
 
     @Test
     void anOperationOvertakesOnlyThoseOfOtherGroups() {
-        bench.store.line = Line.HELD;
-        bench.commit("z", 0);
-        bench.run();
+        fixture.store.line = Line.HELD;
+        fixture.commit("z", 0);
+        fixture.run();
         statements();
-        bench.commit("a", 1);
-        Reply<OffsetFetchResult> afterOne = bench.fetch("a");
-        bench.commit("b", 1);
-        bench.commit("a", 2);
-        Reply<OffsetFetchResult> other = bench.fetch("c");
-        Reply<OffsetFetchResult> afterTwo = bench.fetch("a");
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.commit("a", 1);
+        Reply<OffsetFetchResult> afterOne = fixture.fetch("a");
+        fixture.commit("b", 1);
+        fixture.commit("a", 2);
+        Reply<OffsetFetchResult> other = fixture.fetch("c");
+        Reply<OffsetFetchResult> afterTwo = fixture.fetch("a");
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(statements()).containsExactly("commit [a=1, b=1]", "fetch [a, c]", "commit [a=2]", "fetch [a]");
         assertThat(CoordinatorFixture.offset(afterOne.get())).isEqualTo(1);
         assertThat(CoordinatorFixture.offset(afterTwo.get())).isEqualTo(2);
@@ -110,163 +110,169 @@ class CoordinatorTest {
 
     @Test
     void theLastCommitWins() {
-        bench.commit("a", 7);
-        bench.commit("a", 9);
-        bench.commit("a", 8);
-        bench.run();
-        assertThat(bench.offset("a")).isEqualTo(8);
+        fixture.commit("a", 7);
+        fixture.commit("a", 9);
+        fixture.commit("a", 8);
+        fixture.run();
+        assertThat(fixture.offset("a")).isEqualTo(8);
     }
 
     @Test
     void aGroupThatChangesAgainIsWrittenOnceAsItIsThen() {
-        bench.store.line = Line.HELD;
-        bench.commit("z", 0);
-        bench.run();
-        Reply<JoinResult> one = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
+        fixture.store.line = Line.HELD;
+        fixture.commit("z", 0);
+        fixture.run();
+        Reply<JoinResult> one = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
         statements();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(one.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(statements()).containsExactly("write [g]");
     }
 
     @Test
     void aHeartbeatSetsNoTimer() {
-        MemberClaim member = bench.member("g");
-        int timers = bench.scheduler.pending();
+        MemberClaim member = fixture.member("g");
+        int timers = fixture.scheduler.pending();
         for (int second = 0; second < 100; second++) {
-            Reply<ErrorCode> beat = bench.heartbeat("g", member);
-            bench.elapse(Duration.ofSeconds(1));
+            Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+            fixture.elapse(Duration.ofSeconds(1));
             assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
-            assertThat(bench.scheduler.pending()).isLessThanOrEqualTo(timers);
+            assertThat(fixture.scheduler.pending()).isLessThanOrEqualTo(timers);
         }
-        bench.elapse(Duration.ofSeconds(11));
-        assertThat(bench.describe("g").get().group())
+        fixture.elapse(Duration.ofSeconds(11));
+        assertThat(fixture.describe("g").get().group())
                 .isNotNull()
                 .extracting(GroupSnapshot::phase)
                 .isEqualTo(ClassicGroupState.EMPTY);
     }
 
     @Test
-    void onlyWhatIsKeptIsToldOfAGroup() {
-        bench.store.line = Line.HELD;
-        bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
-        assertThat(bench.describe("g").get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
-        assertThat(bench.list().groups()).isEmpty();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
-        assertThat(bench.describe("g").get().error()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.list().groups()).extracting(GroupOverview::groupId).containsExactly("g");
+    void onlyPersistedStateIsVisible() {
+        fixture.store.line = Line.HELD;
+        fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
+        assertThat(fixture.describe("g").get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(fixture.list().groups()).isEmpty();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
+        assertThat(fixture.describe("g").get().error()).isEqualTo(ErrorCode.NONE);
+        assertThat(fixture.list().groups())
+                .extracting(GroupListResult.Entry::groupId)
+                .containsExactly("g");
     }
 
     @Test
-    void strangersCommitForGroupsWithoutMembersOnly() {
-        bench.member("g");
-        Reply<ErrorCode> stranger = bench.commit("g", 1);
-        Reply<ErrorCode> ghost = bench.commit("nobody", new MemberClaim("m", null, 3), 1);
-        bench.run();
+    void nonMembersCommitOnlyToEmptyGroups() {
+        fixture.member("g");
+        Reply<ErrorCode> stranger = fixture.commit("g", 1);
+        Reply<ErrorCode> ghost = fixture.commit("nobody", new MemberClaim("m", null, 3), 1);
+        fixture.run();
         assertThat(stranger.get()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(ghost.get()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
-        assertThat(bench.describe("nobody").get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(fixture.describe("nobody").get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Test
     void aMemberCommitsUnderItsGeneration() {
-        MemberClaim member = bench.member("g");
-        Reply<ErrorCode> current = bench.commit("g", member, 5);
+        MemberClaim member = fixture.member("g");
+        Reply<ErrorCode> current = fixture.commit("g", member, 5);
         Reply<ErrorCode> older =
-                bench.commit("g", new MemberClaim(member.memberId(), null, member.generation() - 1), 4);
-        bench.run();
+                fixture.commit("g", new MemberClaim(member.memberId(), null, member.generation() - 1), 4);
+        fixture.run();
         assertThat(current.get()).isEqualTo(ErrorCode.NONE);
         assertThat(older.get()).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
-        assertThat(bench.offset("g")).isEqualTo(5);
+        assertThat(fixture.offset("g")).isEqualTo(5);
     }
 
     @Test
     void offsetsOfTopicsThatMembersConsumeAreNotDeleted() {
-        MemberClaim member = bench.member("g");
-        bench.commit("g", member, 5);
-        bench.commit("simple", 6);
-        bench.run();
-        Reply<OffsetDeleteResult> subscribed = bench.deleteOffsets("g");
-        Reply<OffsetDeleteResult> free = bench.deleteOffsets("simple");
-        Reply<OffsetDeleteResult> nobody = bench.deleteOffsets("nobody");
-        bench.run();
+        MemberClaim member = fixture.member("g");
+        fixture.commit("g", member, 5);
+        fixture.commit("simple", 6);
+        fixture.run();
+        Reply<OffsetDeleteResult> subscribed = fixture.deleteOffsets("g");
+        Reply<OffsetDeleteResult> free = fixture.deleteOffsets("simple");
+        Reply<OffsetDeleteResult> nobody = fixture.deleteOffsets("nobody");
+        fixture.run();
         assertThat(subscribed.get().subscribed()).containsExactly("orders");
         assertThat(free.get()).isEqualTo(new OffsetDeleteResult(ErrorCode.NONE, Set.of()));
         assertThat(nobody.get().error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
-        assertThat(bench.offset("g")).isEqualTo(5);
-        assertThat(bench.offset("simple")).isEqualTo(-1);
+        assertThat(fixture.offset("g")).isEqualTo(5);
+        assertThat(fixture.offset("simple")).isEqualTo(-1);
     }
 
     @Test
     void aGroupWithoutMembersIsDeletedWithItsOffsets() {
-        bench.member("busy");
-        bench.commit("simple", 6);
-        bench.run();
-        Reply<ErrorCode> busy = bench.deleteGroup("busy");
-        Reply<ErrorCode> simple = bench.deleteGroup("simple");
-        Reply<ErrorCode> again = bench.deleteGroup("simple");
-        bench.run();
+        fixture.member("busy");
+        fixture.commit("simple", 6);
+        fixture.run();
+        Reply<ErrorCode> busy = fixture.deleteGroup("busy");
+        Reply<ErrorCode> simple = fixture.deleteGroup("simple");
+        Reply<ErrorCode> again = fixture.deleteGroup("simple");
+        fixture.run();
         assertThat(busy.get()).isEqualTo(ErrorCode.NON_EMPTY_GROUP);
         assertThat(simple.get()).isEqualTo(ErrorCode.NONE);
         assertThat(again.get()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
-        assertThat(bench.kept()).extracting(GroupSnapshot::groupId).containsExactly("busy");
-        assertThat(bench.offset("simple")).isEqualTo(-1);
+        assertThat(fixture.kept()).extracting(GroupSnapshot::groupId).containsExactly("busy");
+        assertThat(fixture.offset("simple")).isEqualTo(-1);
     }
 
     @Test
     void aGroupThatIsJoinedAfterItsDeletionIsANewOne() {
-        bench.commit("g", 6);
-        bench.run();
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+        fixture.commit("g", 6);
+        fixture.run();
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> deleted = fixture.deleteGroup("g");
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(deleted.get()).isEqualTo(ErrorCode.NONE);
         assertThat(joined.get().error()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept()).extracting(GroupSnapshot::generation).containsExactly(1);
-        assertThat(bench.offset("g")).isEqualTo(-1);
+        assertThat(fixture.kept()).extracting(GroupSnapshot::generation).containsExactly(1);
+        assertThat(fixture.offset("g")).isEqualTo(-1);
     }
 
     @Test
-    void expiredGroupsAreForgotten() {
-        bench.commit("old", 1);
-        bench.elapse(CoordinatorFixture.RETENTION.minusMinutes(5));
-        bench.commit("new", 1);
-        bench.elapse(Duration.ofMinutes(4));
-        assertThat(bench.list().groups()).hasSize(2);
-        bench.elapse(CoordinatorFixture.EXPIRY_INTERVAL);
-        assertThat(bench.list().groups()).extracting(GroupOverview::groupId).containsExactly("new");
-        assertThat(bench.kept()).extracting(GroupSnapshot::groupId).containsExactly("new");
+    void expiredGroupsAreDeleted() {
+        fixture.commit("old", 1);
+        fixture.elapse(CoordinatorFixture.RETENTION.minusMinutes(5));
+        fixture.commit("new", 1);
+        fixture.elapse(Duration.ofMinutes(4));
+        assertThat(fixture.list().groups()).hasSize(2);
+        fixture.elapse(CoordinatorFixture.EXPIRY_INTERVAL);
+        assertThat(fixture.list().groups())
+                .extracting(GroupListResult.Entry::groupId)
+                .containsExactly("new");
+        assertThat(fixture.kept()).extracting(GroupSnapshot::groupId).containsExactly("new");
     }
 
     @Test
-    void aGroupToWhichSomebodyCameBackIsNotForgotten() {
-        bench.commit("g", 1);
-        bench.elapse(CoordinatorFixture.RETENTION.minusMinutes(5));
-        bench.store.control = Line.HELD;
-        bench.elapse(CoordinatorFixture.EXPIRY_INTERVAL);
-        assertThat(bench.store.heldStatements()).isEqualTo(1);
-        Reply<ErrorCode> commit = bench.commit("g", 2);
-        bench.run();
-        bench.store.control = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+    void aGroupThatIsUsedAgainDoesNotExpire() {
+        fixture.commit("g", 1);
+        fixture.elapse(CoordinatorFixture.RETENTION.minusMinutes(5));
+        fixture.store.control = Line.HELD;
+        fixture.elapse(CoordinatorFixture.EXPIRY_INTERVAL);
+        assertThat(fixture.store.heldStatements()).isEqualTo(1);
+        Reply<ErrorCode> commit = fixture.commit("g", 2);
+        fixture.run();
+        fixture.store.control = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.list().groups()).extracting(GroupOverview::groupId).containsExactly("g");
-        assertThat(bench.offset("g")).isEqualTo(2);
+        assertThat(fixture.list().groups())
+                .extracting(GroupListResult.Entry::groupId)
+                .containsExactly("g");
+        assertThat(fixture.offset("g")).isEqualTo(2);
     }
 
     @Test
-    void tooMuchAtOnceIsRefused() {
+    void theQueueLimitsItsOffsets() {
         CoordinatorFixture small = new CoordinatorFixture(new OperationQueue.Limits(3, 1 << 20, 100, 1 << 20)).start();
         small.store.line = Line.HELD;
         List<Reply<ErrorCode>> taken = List.of(small.commit("a", 1), small.commit("b", 1), small.commit("c", 1));
@@ -284,7 +290,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void tooManyBytesAtOnceAreRefused() {
+    void theQueueLimitsItsBytes() {
         long two = 2L * OffsetCommitOperation.OFFSET_BYTES;
         CoordinatorFixture small = new CoordinatorFixture(new OperationQueue.Limits(100, two, 100, 1 << 20)).start();
         small.store.line = Line.HELD;
@@ -300,7 +306,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void aStatementHoldsNoMoreThanItMay() {
+    void aStatementStaysWithinItsLimits() {
         CoordinatorFixture small = new CoordinatorFixture(new OperationQueue.Limits(100, 1 << 20, 2, 1 << 20)).start();
         small.store.asked.clear();
         for (int i = 0; i < 5; i++) {
@@ -310,7 +316,7 @@ class CoordinatorTest {
         assertThat(small.store.asked).containsExactly("commit [g0=0, g1=1]", "commit [g2=2, g3=3]", "commit [g4=4]");
     }
 
-    /** Of three groups that change at once, two that are so large have room in one statement. */
+    /** Checks that only 2 of 3 groups that change at once fit into one statement. */
     private static List<String> writes(int statementMax, long statementBytesMax) {
         CoordinatorFixture small = new CoordinatorFixture(
                         new OperationQueue.Limits(100, 1 << 20, statementMax, statementBytesMax))
@@ -328,7 +334,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void aStatementHoldsNoMoreThanItMayOfGroupsAsTheyAreWhenItIsSent() {
+    void theStatementLimitsUseGroupSizesAtSendTime() {
         int weight = GroupWriteOperation.WEIGHT + 2;
         long bytes = ClassicMember.bytes(List.of(TestMember.protocol("range")));
         List<String> two = List.of("write [a, b]", "write [c]");
@@ -343,7 +349,7 @@ class CoordinatorTest {
         assertThat(writes(1, 1)).isEqualTo(one);
     }
 
-    /** Three groups are asked for all that they have committed, at once. */
+    /** Fetches all offsets of 3 groups at once. */
     private static List<String> fetches(int statementMax, long statementBytesMax) {
         CoordinatorFixture small = new CoordinatorFixture(
                         new OperationQueue.Limits(100, 1 << 20, statementMax, statementBytesMax))
@@ -357,7 +363,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void aStatementAsksForNoMoreOffsetsThanItMay() {
+    void aFetchStatementStaysWithinItsLimits() {
         int two = 2 * CommittedOffsetQuery.ALL;
         assertThat(fetches(two + 1, Long.MAX_VALUE)).containsExactly("fetch [a, b]", "fetch [c]");
         assertThat(fetches(two, Long.MAX_VALUE)).containsExactly("fetch [a, b]", "fetch [c]");
@@ -381,20 +387,20 @@ class CoordinatorTest {
                 null,
                 true,
                 true);
-        bench.coordinator()
+        fixture.coordinator()
                 .onGroup(
                         group,
                         true,
                         Runnable::run,
                         (met, now) -> met.join(command, now, reply),
                         error -> reply.accept(JoinResult.failure(error, "")));
-        bench.run();
+        fixture.run();
         return reply;
     }
 
     @Test
-    void groupsThatAreKeptTakeNoRoomFromOthers() {
-        bench.member("kept");
+    void persistedGroupsDoNotCountAsUnpersisted() {
+        fixture.member("kept");
         for (int i = 0; i < GroupTable.UNPERSISTED_MAX; i++) {
             assertThat(knock("g" + i).get().error()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
         }
@@ -402,16 +408,16 @@ class CoordinatorTest {
     }
 
     @Test
-    void thereAreNotManyGroupsOfWhichNothingIsKept() {
+    void unpersistedGroupsAreLimited() {
         for (int i = 0; i < GroupTable.UNPERSISTED_MAX; i++) {
             assertThat(knock("g" + i).get().error()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
         }
         assertThat(knock("beyond").get().error()).isEqualTo(OperationQueue.TRY_AGAIN);
         assertThat(knock("g1").get().error()).as("one that is there").isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
-        Reply<ErrorCode> commit = bench.commit("another", 1);
-        bench.run();
+        Reply<ErrorCode> commit = fixture.commit("another", 1);
+        fixture.run();
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
-        bench.elapse(Duration.ofSeconds(11));
+        fixture.elapse(Duration.ofSeconds(11));
         assertThat(knock("beyond").get().error())
                 .as("when the others are forgotten")
                 .isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);

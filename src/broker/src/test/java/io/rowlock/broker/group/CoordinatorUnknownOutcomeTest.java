@@ -22,255 +22,255 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a coordinator believes about its groups after something happened to them of which it did not hear. */
+/** Tests a coordinator's view of its groups after changes whose outcome it did not learn. */
 class CoordinatorUnknownOutcomeTest {
 
     private static final ErrorCode TRY_AGAIN = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
-    private final CoordinatorFixture bench = new CoordinatorFixture().start();
+    private final CoordinatorFixture fixture = new CoordinatorFixture().start();
 
     private void beat(MemberClaim member, int seconds) {
         for (int second = 0; second < seconds; second++) {
-            bench.elapse(Duration.ofSeconds(1));
-            bench.heartbeat("g", member);
-            bench.run();
+            fixture.elapse(Duration.ofSeconds(1));
+            fixture.heartbeat("g", member);
+            fixture.run();
         }
     }
 
-    /** @param back how the line is when slots are acquired for the first time again */
+    /** @param back the fault mode when the slots are first acquired again */
     @ParameterizedTest
     @EnumSource(
             value = Line.class,
-            names = {"WHOLE", "ANSWER_LOST"})
-    void whatAnotherNodeDidMeanwhileIsNotOverwritten(Line back) {
-        MemberClaim member = bench.member("g");
-        bench.commit("g", member, 5);
-        bench.run();
-        bench.store.cut();
-        bench.commit("g", member, 6);
-        Reply<JoinResult> waiting = bench.join("g", CoordinatorFixture.STRANGER);
+            names = {"WHOLE", "RESPONSE_LOST"})
+    void anotherNodesWritesAreNotOverwritten(Line back) {
+        MemberClaim member = fixture.member("g");
+        fixture.commit("g", member, 5);
+        fixture.run();
+        fixture.store.cut();
+        fixture.commit("g", member, 6);
+        Reply<JoinResult> waiting = fixture.join("g", CoordinatorFixture.STRANGER);
         beat(member, 7);
-        Map<Integer, Long> held = bench.takeOver(2);
+        Map<Integer, Long> held = fixture.takeOver(2);
         assertThat(held).hasSize(GroupSlots.COUNT);
-        bench.writeElsewhere(
+        fixture.writeElsewhere(
                 held,
                 List.of(new GroupSnapshot("g", ClassicGroupState.EMPTY, "consumer", 7, null, null, null, List.of())),
                 List.of(new OffsetCommit(new OffsetKey("g", CoordinatorFixture.TOPIC, 0), 50, -1, "", null)));
         beat(member, 7);
-        bench.store.control = back;
+        fixture.store.control = back;
         beat(member, 3);
-        bench.store.heal();
+        fixture.store.heal();
         beat(member, 3);
         assertThat(waiting.get().error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        Reply<ErrorCode> stale = bench.commit("g", member, 6);
-        bench.run();
+        Reply<ErrorCode> stale = fixture.commit("g", member, 6);
+        fixture.run();
         assertThat(stale.get()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
-        assertThat(bench.keptOffset("g", 0)).isEqualTo(50);
-        bench.member("g");
-        assertThat(bench.kept()).extracting(GroupSnapshot::generation).containsExactly(8);
+        assertThat(fixture.storedOffset("g", 0)).isEqualTo(50);
+        fixture.member("g");
+        assertThat(fixture.kept()).extracting(GroupSnapshot::generation).containsExactly(8);
     }
 
     @Test
-    void slotsOfANodeWhoseLeaseLapsedAreNotTakenBeforeItIsToBlame() {
-        bench.elapse(Duration.ofSeconds(7));
-        assertThat(bench.takeOver(2)).hasSize(GroupSlots.COUNT);
-        bench.mayDepose = false;
-        bench.commit("g", 6);
-        bench.elapse(Duration.ofSeconds(30));
-        assertThat(bench.coordinator().coordinatorNodeId("g")).isNotEqualTo(1);
-        bench.mayDepose = true;
-        bench.elapse(Duration.ofSeconds(3));
-        assertThat(bench.coordinator().coordinatorNodeId("g")).isEqualTo(1);
+    void slotsWithAnExpiredLeaseAreNotTakenRightAfterAnOutage() {
+        fixture.elapse(Duration.ofSeconds(7));
+        assertThat(fixture.takeOver(2)).hasSize(GroupSlots.COUNT);
+        fixture.mayFence = false;
+        fixture.commit("g", 6);
+        fixture.elapse(Duration.ofSeconds(30));
+        assertThat(fixture.coordinator().coordinatorNodeId("g")).isNotEqualTo(1);
+        fixture.mayFence = true;
+        fixture.elapse(Duration.ofSeconds(3));
+        assertThat(fixture.coordinator().coordinatorNodeId("g")).isEqualTo(1);
     }
 
     @Test
-    void ofAGroupThatWasDeletedAndJoinedAnewTheNewOneIsKept() {
-        MemberClaim member = bench.member("g");
-        bench.store.cut();
-        Reply<LeaveResult> left = bench.leave("g", member);
-        bench.elapse(Duration.ofMillis(10));
-        Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        bench.elapse(Duration.ofMillis(10));
-        Reply<JoinResult> joined = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT.plusSeconds(1));
+    void aGroupRecreatedAfterItsDeletionIsPersisted() {
+        MemberClaim member = fixture.member("g");
+        fixture.store.cut();
+        Reply<LeaveResult> left = fixture.leave("g", member);
+        fixture.elapse(Duration.ofMillis(10));
+        Reply<ErrorCode> deleted = fixture.deleteGroup("g");
+        fixture.elapse(Duration.ofMillis(10));
+        Reply<JoinResult> joined = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(CoordinatorFixture.COMMIT_TIMEOUT.plusSeconds(1));
         assertThat(deleted.get()).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
         assertThat(left.waits()).isTrue();
         assertThat(joined.waits()).isTrue();
-        bench.store.heal();
-        bench.elapse(Duration.ofSeconds(3));
+        fixture.store.heal();
+        fixture.elapse(Duration.ofSeconds(3));
         MemberClaim told = CoordinatorFixture.claim(joined.get());
-        assertThat(bench.kept()).singleElement().satisfies(kept -> {
+        assertThat(fixture.kept()).singleElement().satisfies(kept -> {
             assertThat(kept.generation()).isEqualTo(told.generation());
             assertThat(kept.members()).extracting(MemberSnapshot::memberId).containsExactly(told.memberId());
         });
     }
 
     @Test
-    void aGroupThatACommitUnderWayBroughtBackIsForgottenWithItsDeletion() {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> commit = bench.commit("g", 6);
-        bench.run();
-        Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        bench.run();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
+    void aDeletionRemovesAGroupRecreatedByAnInFlightCommit() {
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> commit = fixture.commit("g", 6);
+        fixture.run();
+        Reply<ErrorCode> deleted = fixture.deleteGroup("g");
+        fixture.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
         assertThat(deleted.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept()).isEmpty();
-        assertThat(bench.list().groups()).isEmpty();
+        assertThat(fixture.kept()).isEmpty();
+        assertThat(fixture.list().groups()).isEmpty();
     }
 
     @Test
-    void aGroupThatIsCommittedToAfterItsDeletionIsThere() {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.line = Line.HELD;
-        bench.commit("g", 6);
-        bench.run();
-        bench.deleteGroup("g");
-        bench.commit("g", 7);
-        bench.run();
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
-        assertThat(bench.kept()).hasSize(1);
-        assertThat(bench.list().groups()).hasSize(1);
-        assertThat(bench.offset("g")).isEqualTo(7);
+    void aCommitAfterADeletionRecreatesTheGroup() {
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.line = Line.HELD;
+        fixture.commit("g", 6);
+        fixture.run();
+        fixture.deleteGroup("g");
+        fixture.commit("g", 7);
+        fixture.run();
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
+        assertThat(fixture.kept()).hasSize(1);
+        assertThat(fixture.list().groups()).hasSize(1);
+        assertThat(fixture.offset("g")).isEqualTo(7);
     }
 
     @ParameterizedTest
     @EnumSource(
             value = Line.class,
-            names = {"CUT", "ANSWER_LOST", "LATE"})
-    void afterADeletionInDoubtTheGroupIsAsItIsKept(Line fault) {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.line = fault;
-        Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        bench.run();
+            names = {"CUT", "RESPONSE_LOST", "LATE"})
+    void aDeletionWithAnUnknownOutcomeReloadsTheGroup(Line fault) {
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.line = fault;
+        Reply<ErrorCode> deleted = fixture.deleteGroup("g");
+        fixture.run();
         assertThat(deleted.get()).isEqualTo(TRY_AGAIN);
-        bench.store.heal();
-        bench.elapse(Duration.ofSeconds(5));
-        bench.store.land();
-        assertThat(bench.kept()).hasSize(fault == Line.ANSWER_LOST ? 0 : 1);
-        assertThat(bench.list().error()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.list().groups()).hasSameSizeAs(bench.kept());
-        assertThat(bench.describe("g").get().error())
-                .isEqualTo(fault == Line.ANSWER_LOST ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.NONE);
+        fixture.store.heal();
+        fixture.elapse(Duration.ofSeconds(5));
+        fixture.store.land();
+        assertThat(fixture.kept()).hasSize(fault == Line.RESPONSE_LOST ? 0 : 1);
+        assertThat(fixture.list().error()).isEqualTo(ErrorCode.NONE);
+        assertThat(fixture.list().groups()).hasSameSizeAs(fixture.kept());
+        assertThat(fixture.describe("g").get().error())
+                .isEqualTo(fault == Line.RESPONSE_LOST ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.NONE);
         assertWhoeverTriesAgainHearsThatItIsDone();
     }
 
     private void assertWhoeverTriesAgainHearsThatItIsDone() {
-        Reply<ErrorCode> again = bench.deleteGroup("g");
-        bench.run();
+        Reply<ErrorCode> again = fixture.deleteGroup("g");
+        fixture.run();
         assertThat(again.get()).isEqualTo(ErrorCode.NONE);
-        Reply<ErrorCode> another = bench.deleteGroup("g");
-        bench.run();
+        Reply<ErrorCode> another = fixture.deleteGroup("g");
+        fixture.run();
         assertThat(another.get()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
-        assertThat(bench.kept()).isEmpty();
+        assertThat(fixture.kept()).isEmpty();
     }
 
     @Test
-    void aDeletionThatComesThroughLateIsSeenAndNotForgotten() {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.line = Line.HELD;
-        Reply<ErrorCode> deleted = bench.deleteGroup("g");
-        bench.elapse(CoordinatorFixture.COMMIT_TIMEOUT);
+    void aDeletionThatSucceedsLateIsDetected() {
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.line = Line.HELD;
+        Reply<ErrorCode> deleted = fixture.deleteGroup("g");
+        fixture.elapse(CoordinatorFixture.COMMIT_TIMEOUT);
         assertThat(deleted.get()).isEqualTo(TRY_AGAIN);
-        assertThat(bench.list().error()).as("nobody knows").isEqualTo(TRY_AGAIN);
-        bench.store.line = Line.WHOLE;
-        bench.store.letGo();
-        bench.run();
-        assertThat(bench.list().groups()).isEmpty();
-        assertThat(bench.kept()).isEmpty();
+        assertThat(fixture.list().error()).as("nobody knows").isEqualTo(TRY_AGAIN);
+        fixture.store.line = Line.WHOLE;
+        fixture.store.letGo();
+        fixture.run();
+        assertThat(fixture.list().groups()).isEmpty();
+        assertThat(fixture.kept()).isEmpty();
         assertWhoeverTriesAgainHearsThatItIsDone();
     }
 
     @Test
-    void aGroupInDoubtIsWithheldUntilItIsKnown() {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.line = Line.ANSWER_LOST;
-        bench.store.control = Line.CUT;
-        bench.deleteGroup("g");
-        bench.run();
-        Reply<ErrorCode> commit = bench.commit("g", 6);
-        Reply<JoinResult> join = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.elapse(Duration.ofMillis(1));
+    void aGroupWithUnknownStateIsUnavailableUntilReloaded() {
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.line = Line.RESPONSE_LOST;
+        fixture.store.control = Line.CUT;
+        fixture.deleteGroup("g");
+        fixture.run();
+        Reply<ErrorCode> commit = fixture.commit("g", 6);
+        Reply<JoinResult> join = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.elapse(Duration.ofMillis(1));
         assertThat(commit.get()).isEqualTo(TRY_AGAIN);
         assertThat(join.get().error()).isEqualTo(TRY_AGAIN);
-        bench.store.heal();
-        bench.elapse(Duration.ofSeconds(3));
-        bench.member("g");
-        assertThat(bench.list().groups()).hasSize(1);
-        assertThat(bench.keptOffset("g", 0)).isEqualTo(-1);
+        fixture.store.heal();
+        fixture.elapse(Duration.ofSeconds(3));
+        fixture.member("g");
+        assertThat(fixture.list().groups()).hasSize(1);
+        assertThat(fixture.storedOffset("g", 0)).isEqualTo(-1);
     }
 
     @Test
-    void aGroupThatCannotBeKeptGoesOnAsItWas() {
-        MemberClaim member = bench.member("g");
-        GroupSnapshot before = bench.kept().get(0);
-        bench.store.poisonedGroup = group -> group.groupId().equals("g");
-        Reply<JoinResult> second = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.run();
+    void aFailedWriteRevertsTheGroup() {
+        MemberClaim member = fixture.member("g");
+        GroupSnapshot before = fixture.kept().get(0);
+        fixture.store.poisonedGroup = group -> group.groupId().equals("g");
+        Reply<JoinResult> second = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.run();
         assertThat(second.get().error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        bench.elapse(Duration.ofSeconds(3));
-        assertThat(bench.describe("g").get().group()).isEqualTo(before);
-        assertThat(bench.list().groups()).containsExactly(GroupOverview.of(before));
-        assertThat(bench.kept()).containsExactly(before);
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        Reply<ErrorCode> commit = bench.commit("g", member, 5);
-        Reply<SyncResult> synced = bench.sync("g", member);
-        bench.run();
+        fixture.elapse(Duration.ofSeconds(3));
+        assertThat(fixture.describe("g").get().group()).isEqualTo(before);
+        assertThat(fixture.list().groups()).containsExactly(GroupListResult.Entry.of(before));
+        assertThat(fixture.kept()).containsExactly(before);
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        Reply<ErrorCode> commit = fixture.commit("g", member, 5);
+        Reply<SyncResult> synced = fixture.sync("g", member);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
         assertThat(commit.get()).isEqualTo(ErrorCode.NONE);
         assertThat(synced.get().error()).isEqualTo(ErrorCode.NONE);
-        bench.store.poisonedGroup = group -> false;
-        bench.join("g", CoordinatorFixture.STRANGER);
-        bench.run();
-        assertThat(bench.describe("g").get().group())
-                .isEqualTo(bench.kept().get(0))
+        fixture.store.poisonedGroup = group -> false;
+        fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.run();
+        assertThat(fixture.describe("g").get().group())
+                .isEqualTo(fixture.kept().get(0))
                 .isNotEqualTo(before);
     }
 
     @Test
-    void whatHasBeenDecidedSinceIsGivenUpWithAWriteThatIsUnderWay() {
-        MemberClaim member = bench.member("g");
-        bench.store.line = Line.HELD;
-        Reply<JoinResult> second = bench.join("g", CoordinatorFixture.STRANGER);
-        bench.run();
-        Reply<LeaveResult> left = bench.leave("g", member);
-        bench.run();
-        assertThat(bench.store.heldStatements()).isEqualTo(1);
-        bench.store.failHeld(new IllegalStateException("defect"));
-        bench.store.line = Line.WHOLE;
-        bench.elapse(Duration.ofSeconds(3));
+    void aFailedWriteAlsoDiscardsLaterChanges() {
+        MemberClaim member = fixture.member("g");
+        fixture.store.line = Line.HELD;
+        Reply<JoinResult> second = fixture.join("g", CoordinatorFixture.STRANGER);
+        fixture.run();
+        Reply<LeaveResult> left = fixture.leave("g", member);
+        fixture.run();
+        assertThat(fixture.store.heldStatements()).isEqualTo(1);
+        fixture.store.failHeld(new IllegalStateException("defect"));
+        fixture.store.line = Line.WHOLE;
+        fixture.elapse(Duration.ofSeconds(3));
         assertThat(left.get().error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(second.get().error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        Reply<ErrorCode> beat = bench.heartbeat("g", member);
-        bench.run();
+        Reply<ErrorCode> beat = fixture.heartbeat("g", member);
+        fixture.run();
         assertThat(beat.get()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.kept())
+        assertThat(fixture.kept())
                 .hasSize(1)
-                .extracting(GroupOverview::of)
-                .isEqualTo(bench.list().groups());
+                .extracting(GroupListResult.Entry::of)
+                .isEqualTo(fixture.list().groups());
     }
 
     @Test
-    void aStoreThatThrowsWhereGroupsAreLoadedIsAskedAgain() {
-        bench.commit("g", 5);
-        bench.run();
-        bench.store.loadThrows = true;
-        bench.start();
-        bench.elapse(Duration.ofSeconds(3));
-        assertThat(bench.isLoaded()).isFalse();
-        bench.store.loadThrows = false;
-        bench.elapse(Duration.ofSeconds(3));
-        assertThat(bench.isLoaded()).isTrue();
-        assertThat(bench.list().groups()).hasSize(1);
+    void aLoadThatThrowsIsRetried() {
+        fixture.commit("g", 5);
+        fixture.run();
+        fixture.store.loadThrows = true;
+        fixture.start();
+        fixture.elapse(Duration.ofSeconds(3));
+        assertThat(fixture.isLoaded()).isFalse();
+        fixture.store.loadThrows = false;
+        fixture.elapse(Duration.ofSeconds(3));
+        assertThat(fixture.isLoaded()).isTrue();
+        assertThat(fixture.list().groups()).hasSize(1);
     }
 }

@@ -2,7 +2,6 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
-import io.rowlock.broker.group.store.CommitBatchResult;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
@@ -23,21 +22,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A real store behind a line that a test disturbs. */
+/** Wraps a real store in a connection that injects faults. */
 final class FaultyGroupStore implements GroupStore {
 
-    /** How a statement goes. */
+    /** The fault mode of a statement. */
     enum Line {
         WHOLE,
         /** It does not arrive. */
         CUT,
-        /** It is done, its answer lost. */
-        ANSWER_LOST,
-        /** It is given up, and nothing done. */
+        /** The statement commits, but its result is lost. */
+        RESPONSE_LOST,
+        /** The statement times out and is rolled back. */
         TIMED_OUT,
         /** It waits until {@link #letGo}. */
         HELD,
-        /** Its sender hears that the outcome is unknown; it is done when {@link #land} says so. */
+        /** The caller sees an unknown outcome. The statement runs at {@link #land}. */
         LATE
     }
 
@@ -45,51 +44,51 @@ final class FaultyGroupStore implements GroupStore {
     Line line = Line.WHOLE;
     /** Of everything else. */
     Line control = Line.WHOLE;
-    /** Commits that meet a defect. */
+    /** Commits that fail with an unexpected exception. */
     Predicate<OffsetCommit> poison = commit -> false;
-    /** Groups whose writes meet a defect. */
+    /** Groups whose writes fail with an unexpected exception. */
     Predicate<GroupSnapshot> poisonedGroup = group -> false;
 
-    /** Whether a question for groups throws instead of being asked. */
+    /** Whether loading groups throws instead of returning a stage. */
     boolean loadThrows;
 
     /** Groups whose writes take too long, alone or with others. */
     Predicate<GroupSnapshot> slow = group -> false;
 
-    /** Groups that somebody has locked: what writes them times out. */
+    /** Groups with locked rows, whose writes time out. */
     Predicate<String> locked = group -> false;
 
-    /** Told of each try to take slots whether it was a patient one. */
-    Consumer<Boolean> onTake = patient -> {};
+    /** Receives, for each attempt to take slots, whether it waits for locks. */
+    Consumer<Boolean> onTake = waitForLocks -> {};
 
-    /** Whether somebody writes in all slots that are tried. */
+    /** Whether writes lock all slots that a node tries to take. */
     boolean takesNothing;
 
-    /** What was asked, in words. */
+    /** A description of each statement received. */
     final List<String> asked = new ArrayList<>();
 
     private final GroupStore store;
     private final List<Runnable> held = new ArrayList<>();
-    private final List<CompletableFuture<?>> heldAnswers = new ArrayList<>();
+    private final List<CompletableFuture<?>> heldResponses = new ArrayList<>();
     private final List<Runnable> late = new ArrayList<>();
 
     FaultyGroupStore(GroupStore store) {
         this.store = store;
     }
 
-    /** Statements that are held go through, in their order; the line stays as it is. */
+    /** Runs the held statements in order, without changing the fault mode. */
     void letGo() {
         List<Runnable> waiting = List.copyOf(held);
         held.clear();
-        heldAnswers.clear();
+        heldResponses.clear();
         waiting.forEach(Runnable::run);
     }
 
     /** Statements that are held fail. */
     void failHeld(RuntimeException failure) {
-        List<CompletableFuture<?>> waiting = List.copyOf(heldAnswers);
+        List<CompletableFuture<?>> waiting = List.copyOf(heldResponses);
         held.clear();
-        heldAnswers.clear();
+        heldResponses.clear();
         waiting.forEach(answer -> answer.completeExceptionally(failure));
     }
 
@@ -97,7 +96,7 @@ final class FaultyGroupStore implements GroupStore {
         return held.size();
     }
 
-    /** Statements whose senders have given them up arrive after all. */
+    /** Runs the statements that their callers have abandoned. */
     void land() {
         List<Runnable> arriving = List.copyOf(late);
         late.clear();
@@ -129,7 +128,7 @@ final class FaultyGroupStore implements GroupStore {
                 return CompletableFuture.failedFuture(
                         new StatementTimedOutException("timed out", new Exception("timed out")));
             }
-            case ANSWER_LOST -> {
+            case RESPONSE_LOST -> {
                 run(statement);
                 return unknown;
             }
@@ -146,14 +145,14 @@ final class FaultyGroupStore implements GroupStore {
                         later.completeExceptionally(failure);
                     }
                 }));
-                heldAnswers.add(later);
+                heldResponses.add(later);
                 return later;
             }
         }
         throw new AssertionError(how);
     }
 
-    /** Nobody hears how it went. */
+    /** The result is discarded. */
     private static <T> void run(Supplier<CompletionStage<T>> statement) {
         CompletionStage<T> unused = statement.get();
     }
@@ -174,12 +173,12 @@ final class FaultyGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> takeSlots(
-            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean patient) {
-        onTake.accept(patient);
+            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks) {
+        onTake.accept(waitForLocks);
         if (takesNothing) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        return through(control, "take", () -> store.takeSlots(nodeId, brokerEpoch, seen, patient));
+        return through(control, "take", () -> store.takeSlots(nodeId, brokerEpoch, seen, waitForLocks));
     }
 
     @Override
@@ -210,7 +209,7 @@ final class FaultyGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         if (commits.stream().anyMatch(poison)) {
             asked.add("poison");
             return CompletableFuture.failedFuture(new IllegalStateException("poison"));

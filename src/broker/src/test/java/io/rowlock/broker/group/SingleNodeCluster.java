@@ -4,7 +4,7 @@ import io.rowlock.broker.group.slot.CoordinatorCluster;
 import java.util.Set;
 
 /**
- * A cluster of one node, as far as that node knows.
+ * A {@link CoordinatorCluster} that consists of one node.
  *
  * @param brokerEpoch of its registration
  */

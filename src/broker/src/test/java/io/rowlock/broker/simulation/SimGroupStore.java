@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.group.store.CommitBatchResult;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
@@ -50,7 +49,7 @@ record SimGroupStore(GroupStore store, SimStoreConnection line) implements Group
     }
 
     @Override
-    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         return line.call(() -> store.commitOffsets(held, commits));
     }
 

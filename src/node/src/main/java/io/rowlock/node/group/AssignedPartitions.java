@@ -10,17 +10,17 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator can read of a member's assignment, which is opaque to the coordinator. */
+/** Decodes a consumer's assignment into JSON for the SQL views. The coordinator itself treats it as opaque. */
 final class AssignedPartitions {
 
-    /** Of an assignment that is read: beyond, it costs more to write twice than an operator has of it. */
+    /** The largest assignment that is decoded. A larger one is not worth writing twice. */
     static final int BYTES_MAX = 256 << 10;
 
     private AssignedPartitions() {}
 
     /**
-     * An object that has for each topic an array of its partitions; null where the members are no consumers, or this one
-     * has no assignment, or what its leader sent cannot be read or kept, or is longer than {@link #BYTES_MAX}.
+     * Returns a JSON object that maps each topic to its partitions. Returns null if the member is not a consumer, or if
+     * its assignment is missing, malformed, not storable or larger than {@link #BYTES_MAX}.
      */
     static @Nullable String asJson(String protocolType, Bytes assignment) {
         if (!protocolType.equals(GroupSnapshot.CONSUMER_PROTOCOL_TYPE)
@@ -34,7 +34,7 @@ final class AssignedPartitions {
             return null;
         }
         try {
-            // A newer version only adds at the end, by the rules of this protocol.
+            // In this protocol a newer version only appends fields.
             short known = (short) Math.min(version, ConsumerProtocolAssignment.HIGHEST_SUPPORTED_VERSION);
             return asJson(ConsumerProtocolAssignment.read(in, known));
         } catch (MalformedMessageException e) {

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * How far the groups of this node are behind, as PostgreSQL knows it. Whoever reads gets what the last look saw, and sets off the
- * next: so nobody waits for a query, and nothing is asked while nobody reads.
+ * Reports the lag of this node's groups from PostgreSQL. A scrape returns the previous query's result and starts the
+ * next query. So a scrape never waits, and no query runs without scrapes.
  */
 @Singleton
 public class GroupLagMetrics {
 
-    /** More would be too much for whoever stores them. */
+    /** Limits the cardinality of the metric. */
     private static final int SERIES_MAX = 200;
 
     private static final String QUERY = """
@@ -45,7 +45,7 @@ public class GroupLagMetrics {
 
     GroupLagMetrics(AgroalDataSource source) {
         this.source = source;
-        // Whoever works with that pool for metadata clears it of what is broken.
+        // The metadata store shares this pool and evicts its broken connections.
         this.thread = new StoreThreads("group-lag", 1, 1, 1, () -> {});
     }
 
@@ -54,7 +54,7 @@ public class GroupLagMetrics {
         thread.close();
     }
 
-    /** Tells what the last look saw: nothing, if that failed. Any thread. */
+    /** Reports the result of the last query, or nothing if it failed. Thread-safe. */
     public void read(MetricSink sink, int nodeId) {
         last.forEach(each -> sink.value(NodeMetrics.GROUP_LAG, each.records(), each.group(), each.topic()));
         if (refreshing.compareAndSet(false, true)) {

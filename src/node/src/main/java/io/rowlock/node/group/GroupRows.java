@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads groups with their members, and forgets them. */
+/** The SQL that loads and deletes groups with their members. */
 final class GroupRows {
 
     private static final Map<String, ClassicGroupState> PHASES = Arrays.stream(ClassicGroupState.values())
@@ -60,8 +60,8 @@ final class GroupRows {
     private GroupRows() {}
 
     /**
-     * All groups of some slots. A statement for each, since it may take only so long: who takes over all slots of many groups would
-     * never have them.
+     * Loads all groups of the slots. Each slot has its own statement, because one statement for a large takeover could
+     * always exceed the statement timeout.
      */
     static List<GroupSnapshot> load(Connection connection, Collection<Integer> slots) throws SQLException {
         List<GroupSnapshot> groups = new ArrayList<>();
@@ -90,11 +90,12 @@ final class GroupRows {
         }
     }
 
-    /** Without its members, which the following rows add. */
+    /** Reads a group without its members, which the caller adds. */
     private static GroupSnapshot group(ResultSet row) throws SQLException {
         ClassicGroupState phase = PHASES.get(row.getString(2));
         if (phase == null) {
-            throw new SQLException("rowlock.consumer_group has a phase that this version does not know");
+            throw new SQLException("Group '" + row.getString(1) + "' has the unknown phase '" + row.getString(2)
+                    + "' in rowlock.consumer_group. Upgrade this node.");
         }
         Array topics = row.getArray(7);
         return new GroupSnapshot(
@@ -142,12 +143,14 @@ final class GroupRows {
         }
     }
 
-    /** Whether a slot has groups with neither members nor offsets, as far as can be told without a lock. */
+    /** Whether a slot has groups with neither members nor offsets. It takes no lock, so the result is only a hint. */
     static boolean hasUnused(Connection connection, int slot) throws SQLException {
         return !ids(connection, FIND_UNUSED, slot).isEmpty();
     }
 
-    /** Deletes them; the caller has the slot for itself, so that nobody commits to them meanwhile. Returns their ids. */
+    /**
+     * Deletes the unused groups and returns their ids. The caller must lock the slot exclusively, to keep commits out.
+     */
     static List<String> deleteUnused(Connection connection, int slot) throws SQLException {
         return ids(connection, DELETE_UNUSED, slot);
     }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes groups whole, in one statement. A member stands at its place in its group; rows that stay as they are are not
- * touched.
+ * Writes whole groups in one statement. A member's row is keyed by its position in the group, and is not rewritten if
+ * it is unchanged.
  */
 final class GroupUpsert {
 
-    /** Each {@code unnest} has rows of one kind; what belongs to a group or member says its group's number and its place. */
+    /** Each {@code unnest} yields one kind of row. Rows refer to a group by its number and to a member by its place. */
     private static final String WRITE = SlotRows.OWNED + """
             , given AS MATERIALIZED (
                 SELECT c.*
@@ -106,7 +106,7 @@ final class GroupUpsert {
     private final List<Member> members = new ArrayList<>();
     private final List<Protocol> protocols = new ArrayList<>();
 
-    /** @param groups none twice */
+    /** @param groups without duplicates */
     GroupUpsert(List<GroupSnapshot> groups) {
         this.groups = groups;
         for (int number = 0; number < groups.size(); number++) {

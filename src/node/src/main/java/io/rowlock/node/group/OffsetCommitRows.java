@@ -1,6 +1,6 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.store.CommitBatchResult;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.StoredText;
@@ -17,17 +17,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes committed offsets. First as if all groups and topics existed, which is nearly always so and half the work: the
- * foreign keys tell if not. Then with the groups that are missing, and without the topics that are not there.
+ * The SQL that commits offsets. The first attempt assumes that all groups and topics exist, which is nearly always true
+ * and halves the work. After a foreign key violation, the retry creates missing groups and skips missing topics.
  */
 final class OffsetCommitRows {
 
-    /** Each further attempt needs another topic, or group, to be deleted between a statement's beginning and its end. */
+    /** A further attempt is needed only if another topic or group is deleted during the statement. */
     private static final int ATTEMPTS = 5;
 
     private static final String FOREIGN_KEY_VIOLATION = "23503";
 
-    /** Stands for the node's own retention. */
+    /** Selects the broker's retention setting. */
     private static final long NO_RETENTION = -1;
 
     private static final String INTO = """
@@ -44,7 +44,7 @@ final class OffsetCommitRows {
                 expires_at = excluded.expires_at
             """;
 
-    /** A lone consumer waits for each of these: without arrays it costs little more than the bare upsert. */
+    /** The fast path for a single offset. Without arrays it costs little more than a plain upsert. */
     private static final String ONE = """
             WITH owned AS MATERIALIZED (
                 SELECT slot FROM rowlock.coordinator_slot WHERE slot = ? AND epoch = ? FOR SHARE
@@ -95,13 +95,13 @@ final class OffsetCommitRows {
     private OffsetCommitRows() {}
 
     /**
-     * One statement, or after a foreign key said so another one, each a transaction of its own.
+     * Writes the offsets, and retries after a foreign key violation. Each attempt is its own transaction.
      *
      * @param connection in auto-commit mode
-     * @param commits no key twice
+     * @param commits without duplicate keys
      */
-    static CommitBatchResult write(Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits)
-            throws SQLException {
+    static GroupStore.CommitResult write(
+            Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 if (attempt > 1) {
@@ -110,7 +110,7 @@ final class OffsetCommitRows {
                 Set<Integer> lost = held.size() == 1 && commits.size() == 1
                         ? writeOne(connection, held, commits.iterator().next())
                         : writeMany(connection, held, commits);
-                return new CommitBatchResult(lost, Set.of());
+                return new GroupStore.CommitResult(lost, Set.of());
             } catch (SQLException e) {
                 if (attempt == ATTEMPTS || !FOREIGN_KEY_VIOLATION.equals(e.getSQLState())) {
                     throw e;
@@ -146,7 +146,7 @@ final class OffsetCommitRows {
         }
     }
 
-    private static CommitBatchResult writeCreatingGroups(
+    private static GroupStore.CommitResult writeCreatingGroups(
             Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
         try (PreparedStatement commit = connection.prepareStatement(MANY_CREATING_GROUPS)) {
             bind(commit, held, commits);
@@ -162,7 +162,7 @@ final class OffsetCommitRows {
                     }
                 }
             }
-            return new CommitBatchResult(lost, missing);
+            return new GroupStore.CommitResult(lost, missing);
         }
     }
 

@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Reads committed offsets and forgets them; each method is one statement. */
+/** The SQL that fetches, deletes and expires committed offsets. Each method runs one statement. */
 final class OffsetRows {
 
-    /** A time that a client asks for may be longer than PostgreSQL can add to a date. */
+    /** Caps the retention, because a client can request more than PostgreSQL can add to a timestamp. */
     private static final Duration RETENTION_MAX = Duration.ofDays(365_000);
 
     private static final String FETCH = """
@@ -47,8 +47,8 @@ final class OffsetRows {
             """;
 
     /**
-     * Passes by what is being committed just now, which has not expired. The slot's commits wait for this statement, so it deletes
-     * at most 10,000 offsets and leaves the rest to the next retention check.
+     * Skips locked rows, which are being committed and so have not expired. The slot's commits wait for this statement,
+     * so it deletes at most 10,000 offsets and leaves the rest to the next retention check.
      */
     private static final String EXPIRE = SlotRows.OWNED + """
             , expired AS MATERIALIZED (
@@ -78,7 +78,7 @@ final class OffsetRows {
 
     private OffsetRows() {}
 
-    /** In milliseconds, within what a date can be moved by. */
+    /** Returns the retention in milliseconds, clamped to what can be added to a timestamp. */
     static long millis(Duration retention) {
         Duration bounded = retention.compareTo(RETENTION_MAX) < 0 ? retention : RETENTION_MAX;
         return bounded.isNegative() ? 0 : bounded.toMillis();
@@ -93,7 +93,7 @@ final class OffsetRows {
         }
     }
 
-    /** Parameters 3 to 6. */
+    /** Binds parameters 3 to 6. */
     static void bindKeys(PreparedStatement write, List<OffsetKey> keys) throws SQLException {
         write.setObject(3, UnnestColumns.shorts(keys, key -> GroupSlots.of(key.groupId())));
         write.setObject(4, UnnestColumns.groupIds(keys, OffsetKey::groupId));
@@ -107,12 +107,12 @@ final class OffsetRows {
 
     static List<List<CommittedOffset>> fetch(Connection connection, List<CommittedOffsetQuery> queries)
             throws SQLException {
-        List<List<CommittedOffset>> answers = new ArrayList<>(queries.size());
+        List<List<CommittedOffset>> results = new ArrayList<>(queries.size());
         List<Integer> whole = new ArrayList<>();
         List<Integer> pairs = new ArrayList<>();
         List<UUID> topics = new ArrayList<>();
         for (int number = 0; number < queries.size(); number++) {
-            answers.add(new ArrayList<>());
+            results.add(new ArrayList<>());
             Set<UUID> topicIds = queries.get(number).topicIds();
             if (topicIds == null) {
                 whole.add(number);
@@ -135,11 +135,11 @@ final class OffsetRows {
             fetch.setArray(5, uuids(connection, topics));
             try (ResultSet rows = fetch.executeQuery()) {
                 while (rows.next()) {
-                    answers.get(rows.getInt(1)).add(offset(rows));
+                    results.get(rows.getInt(1)).add(offset(rows));
                 }
             }
         }
-        return answers;
+        return results;
     }
 
     private static CommittedOffset offset(ResultSet row) throws SQLException {

@@ -3,7 +3,6 @@ package io.rowlock.node.group;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
-import io.rowlock.broker.group.store.CommitBatchResult;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
@@ -31,12 +30,13 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Groups and committed offsets in PostgreSQL, on connections of their own, so that no slow query of metadata holds up a
- * commit. Writes have a few threads, because each shard of a coordinator has one under way and gathers the next meanwhile;
- * what is read, and what has time, has others and never waits behind a write.
+ * The {@link GroupStore} in PostgreSQL. It has its own connection pool, so that a slow metadata query cannot delay a
+ * commit. Writes have a few threads, because each shard has one statement in flight. Reads and background work have
+ * separate threads and never queue behind a write.
  *
- * <p>A write of unknown outcome is not repeated here: the lost statement may still be under way, and would then overwrite
- * what its repetition, or a later write, has kept. Only what was certainly rolled back is run again.
+ *
+ * <p>A write with an unknown outcome is not retried here. The lost statement may still be running, and could overwrite
+ * the retry or a later write. Only a statement that was certainly rolled back runs again.
  */
 @Singleton
 public class PostgresGroupStore implements GroupStore {
@@ -44,7 +44,7 @@ public class PostgresGroupStore implements GroupStore {
     private static final int WRITE_THREADS = 4;
     private static final int OTHER_THREADS = 2;
     private static final int QUEUED = 1_000;
-    /** More than there are connections that can be found broken. */
+    /** One more than the number of pooled connections that can be broken. */
     private static final int ATTEMPTS = WRITE_THREADS + OTHER_THREADS + 1;
 
     private final AgroalDataSource source;
@@ -59,7 +59,7 @@ public class PostgresGroupStore implements GroupStore {
         this.others = new StoreThreads("group-store", OTHER_THREADS, QUEUED, ATTEMPTS, forget);
     }
 
-    /** Tells how PostgreSQL does for groups. */
+    /** Reports the metrics of the store's threads and connection pool. */
     public void read(MetricSink sink) {
         writer.read(sink);
         others.read(sink);
@@ -84,9 +84,9 @@ public class PostgresGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> takeSlots(
-            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean patient) {
-        return others.callOnce(
-                () -> transaction(connection -> SlotRows.takeSeen(connection, nodeId, brokerEpoch, seen, patient)));
+            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks) {
+        return others.callOnce(() ->
+                transaction(connection -> SlotRows.takeSeen(connection, nodeId, brokerEpoch, seen, waitForLocks)));
     }
 
     @Override
@@ -109,7 +109,7 @@ public class PostgresGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         return writer.callOnce(() -> {
             Collection<OffsetCommit> last = GroupWriteValidator.lastPerKey(held, commits);
             return statement(connection -> OffsetCommitRows.write(connection, held, last));
@@ -140,21 +140,21 @@ public class PostgresGroupStore implements GroupStore {
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return others.callOnce(() -> {
-            Set<String> forgotten = new HashSet<>();
+            Set<String> deleted = new HashSet<>();
             for (Map.Entry<Integer, Long> slot : held.entrySet()) {
-                forgotten.addAll(expire(slot.getKey(), slot.getValue(), retention));
+                deleted.addAll(expire(slot.getKey(), slot.getValue(), retention));
             }
-            return forgotten;
+            return deleted;
         });
     }
 
-    /** Slot by slot, so that a commit waits for little. */
+    /** Expires one slot, so that commits wait only briefly. */
     private List<String> expire(int slot, long epoch, Duration retention) throws SQLException {
-        boolean forgettable = statement(connection -> {
+        boolean hasUnused = statement(connection -> {
             OffsetRows.expire(connection, slot, epoch, retention);
             return GroupRows.hasUnused(connection, slot);
         });
-        if (!forgettable) {
+        if (!hasUnused) {
             return List.of();
         }
         return transaction(connection -> SlotRows.lockExclusively(connection, slot, epoch)
@@ -162,7 +162,7 @@ public class PostgresGroupStore implements GroupStore {
                 : List.of());
     }
 
-    /** Each statement a transaction. */
+    /** Runs {@code work} in auto-commit mode. */
     private <T> T statement(Transaction.Work<T> work) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return work.on(connection);

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The slots: who has them, and the lock under which whoever has them writes. */
+/** The SQL for slot ownership, including the lock and epoch check that fence writes. */
 final class SlotRows {
 
     /**
-     * Begins a statement that writes: its slots that are still held, locked for its duration. Whatever it writes it joins
-     * with them. Its first two parameters are set by {@link #bind}.
+     * The prefix of each write. It selects the slots that are still held and locks them for the statement. The write
+     * must join with {@code owned}. {@link #bind} sets the first 2 parameters.
      */
     static final String OWNED = """
             WITH owned AS MATERIALIZED (
@@ -57,7 +57,7 @@ final class SlotRows {
 
     private static final String LOCK_SEEN_AND_FREE = LOCK_SEEN.stripTrailing() + " SKIP LOCKED";
 
-    /** Of slots that this transaction has locked. */
+    /** The transaction must have locked the slots. */
     private static final String TAKE = """
             UPDATE rowlock.coordinator_slot AS s
             SET node_id = ?, broker_epoch = ?, epoch = s.epoch + 1,
@@ -88,18 +88,18 @@ final class SlotRows {
                 ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
                 int node = rows.getInt("node_id");
-                boolean nobody = rows.wasNull();
+                boolean free = rows.wasNull();
                 holders[rows.getInt("slot")] = new SlotHolder(
-                        nobody ? SlotHolder.NO_NODE : node,
+                        free ? SlotHolder.NO_NODE : node,
                         rows.getLong("broker_epoch"),
                         rows.getLong("epoch"),
-                        !nobody && !rows.getBoolean("alive"));
+                        !free && !rows.getBoolean("alive"));
             }
         }
         return List.of(holders);
     }
 
-    /** In one transaction: the locks of the first statements are held when the last one looks. */
+    /** Acquires the node's own slots. Call it in a transaction, so that the locks last until the update. */
     static Map<Integer, SlotGrant> acquire(Connection connection, int nodeId, long brokerEpoch) throws SQLException {
         if (!exists(connection, LOCK_REGISTRATION, nodeId, brokerEpoch)) {
             return Map.of();
@@ -110,19 +110,19 @@ final class SlotRows {
         }
     }
 
-    /** As {@link #acquire}, of slots that have the epochs with which they were {@code seen}. */
+    /** Like {@link #acquire}, for the slots whose epoch is still the one in {@code seen}. */
     static Map<Integer, SlotGrant> takeSeen(
-            Connection connection, int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean patient)
+            Connection connection, int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks)
             throws SQLException {
         if (!exists(connection, LOCK_REGISTRATION, nodeId, brokerEpoch)) {
             return Map.of();
         }
-        return take(connection, nodeId, brokerEpoch, lock(connection, seen, patient));
+        return take(connection, nodeId, brokerEpoch, lock(connection, seen, waitForLocks));
     }
 
-    private static Set<Integer> lock(Connection connection, Map<Integer, Long> seen, boolean patient)
+    private static Set<Integer> lock(Connection connection, Map<Integer, Long> seen, boolean waitForLocks)
             throws SQLException {
-        try (PreparedStatement lock = connection.prepareStatement(patient ? LOCK_SEEN : LOCK_SEEN_AND_FREE)) {
+        try (PreparedStatement lock = connection.prepareStatement(waitForLocks ? LOCK_SEEN : LOCK_SEEN_AND_FREE)) {
             bind(lock, seen);
             return slots(lock);
         }
@@ -146,7 +146,7 @@ final class SlotRows {
         }
     }
 
-    /** In one transaction, for which those that write in these slots are waited for. */
+    /** Releases the slots after their running writes have ended. Call it in a transaction. */
     static Set<Integer> release(Connection connection, Map<Integer, Long> held) throws SQLException {
         Set<Integer> own = lock(connection, held, true);
         try (PreparedStatement release = connection.prepareStatement(RELEASE)) {
@@ -155,7 +155,10 @@ final class SlotRows {
         }
     }
 
-    /** Waits until nobody writes in this slot, and keeps others from it until the transaction's end. False if it is lost. */
+    /**
+     * Waits for the slot's running writes, and blocks new ones until the transaction ends. Returns false if the slot is
+     * lost.
+     */
     static boolean lockExclusively(Connection connection, int slot, long epoch) throws SQLException {
         return exists(connection, LOCK_EXCLUSIVELY, slot, epoch);
     }
@@ -183,7 +186,7 @@ final class SlotRows {
         write.setObject(2, epochs);
     }
 
-    /** Runs a statement that answers with its slots that were still held; returns those that were not. */
+    /** Runs a statement that returns the slots still held, and returns the other slots of {@code held}. */
     static Set<Integer> executeAndGetLost(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
         Set<Integer> lost = new HashSet<>(held.keySet());
         lost.removeAll(slots(write));

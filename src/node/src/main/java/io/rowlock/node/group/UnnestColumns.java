@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A list of things as arrays of their properties: what SQL's {@code unnest} makes rows of. */
+/** Converts rows into one array for each column, as parameters of SQL's {@code unnest}. */
 final class UnnestColumns {
 
     private UnnestColumns() {}

@@ -1,8 +1,8 @@
 /**
- * The {@link io.rowlock.broker.group.store.GroupStore} in PostgreSQL: plain SQL, and one statement for whatever a batch holds,
- * because a coordinator waits for it again and again.
+ * The {@link io.rowlock.broker.group.store.GroupStore} in PostgreSQL. It uses plain SQL and one statement for each batch,
+ * because clients wait for every write.
  *
- * <p>Order of locks: slots in their order, then groups, then offsets. The row of {@code rowlock.cluster} is not touched.
+ * <p>Lock order: slots in ascending order, then groups, then offsets. The {@code rowlock.cluster} row is never locked.
  */
 @NullMarked
 package io.rowlock.node.group;

@@ -34,7 +34,7 @@ class AssignedPartitionsTest {
     }
 
     @Test
-    void whatCannotBeReadIsLeftToTheClients() {
+    void anUnreadableAssignmentIsNotDecoded() {
         byte[] whole = assignment(1, "topic", List.of(0, 1));
         assertThat(AssignedPartitions.asJson("consumer", Bytes.of(whole))).isNotNull();
         for (int length = 0; length < whole.length; length++) {
@@ -47,7 +47,7 @@ class AssignedPartitionsTest {
     }
 
     @Test
-    void whatIsTooLongIsNotRead() {
+    void anOversizedAssignmentIsNotDecoded() {
         int others = assignment(1, "topic", List.of()).length;
         List<Integer> most = Collections.nCopies((AssignedPartitions.BYTES_MAX - others) / Integer.BYTES, 1);
         String filled = "topic" + "x".repeat(AssignedPartitions.BYTES_MAX - others - most.size() * Integer.BYTES);
@@ -62,7 +62,7 @@ class AssignedPartitionsTest {
     }
 
     @Test
-    void aNameThatPostgresCannotKeepIsLeftOut() {
+    void aNameThatPostgresCannotStoreIsOmitted() {
         assertThat(AssignedPartitions.asJson("consumer", Bytes.of(assignment(1, "a\0b", List.of(0)))))
                 .isNull();
     }

@@ -13,11 +13,11 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.ClassicGroupState;
-import io.rowlock.broker.group.store.CommitBatchResult;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.broker.group.store.MemberSnapshot;
 import io.rowlock.broker.group.store.OffsetCommit;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What only the store of groups in PostgreSQL has: locks that statements wait for, outages, and a table that stays small. */
+/** Tests what is specific to the group store in PostgreSQL: lock waits, outages and table size. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)
@@ -76,7 +76,7 @@ class PostgresGroupBehaviourTest {
         brokerEpoch = ((Registered) Wait.result(metadata.register(node))).brokerEpoch();
     }
 
-    private static Set<Integer> lost(CompletionStage<CommitBatchResult> commit) throws Exception {
+    private static Set<Integer> lost(CompletionStage<GroupStore.CommitResult> commit) throws Exception {
         return Wait.result(commit).lostSlots();
     }
 
@@ -101,7 +101,7 @@ class PostgresGroupBehaviourTest {
                 .toList();
     }
 
-    /** Until so many of the store's statements wait for a lock. */
+    /** Waits until that many of the store's statements wait for a lock. */
     private void awaitWaiting(int statements) {
         String waiting = "SELECT count(*) FROM pg_stat_activity"
                 + " WHERE application_name = 'rowlock-coordinator' AND wait_event_type = 'Lock'";
@@ -127,7 +127,7 @@ class PostgresGroupBehaviourTest {
     // Fencing
 
     @Test
-    void whoTakesASlotWaitsForTheWriteThatIsUnderWay() throws Exception {
+    void aTakeoverWaitsForTheWriteInFlight() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1))));
@@ -135,7 +135,8 @@ class PostgresGroupBehaviourTest {
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
             statement.execute("SELECT 1 FROM rowlock.committed_offset FOR UPDATE");
-            CompletionStage<CommitBatchResult> write = groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
+            CompletionStage<GroupStore.CommitResult> write =
+                    groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
             awaitWaiting(1);
             CompletionStage<Map<Integer, SlotGrant>> taken = groups.acquireSlots(1, brokerEpoch);
             awaitWaiting(2);
@@ -160,9 +161,9 @@ class PostgresGroupBehaviourTest {
             // Their statements began before the takeover was committed.
             List<CompletionStage<Set<Integer>>> late = List.of(
                     groups.commitOffsets(held, List.of(commit("g", topic, 0, 2), commit("h", topic, 0, 2)))
-                            .thenApply(CommitBatchResult::lostSlots),
+                            .thenApply(GroupStore.CommitResult::lostSlots),
                     groups.commitOffsets(slotOfG, List.of(commit("g", topic, 0, 3)))
-                            .thenApply(CommitBatchResult::lostSlots),
+                            .thenApply(GroupStore.CommitResult::lostSlots),
                     groups.deleteGroups(slotOfG, Set.of("g")));
             awaitWaiting(3);
             taker.commit();
@@ -175,7 +176,7 @@ class PostgresGroupBehaviourTest {
     }
 
     @Test
-    void aLookForExpiredOffsetsPassesByACommitThatIsUnderWay() throws Exception {
+    void expirySkipsACommitInFlight() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", topic, 1, 1))));
@@ -193,7 +194,7 @@ class PostgresGroupBehaviourTest {
     }
 
     @Test
-    void aGroupIsNotForgottenBetweenACommitsBeginningAndItsEnd() throws Exception {
+    void expiryDoesNotDeleteAGroupDuringACommit() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         Wait.result(groups.writeGroups(held, List.of(GroupSnapshot.empty("g"))));
@@ -212,7 +213,7 @@ class PostgresGroupBehaviourTest {
         assertThat(offsetsOf("g")).containsExactly(1L);
     }
 
-    // What changes beside
+    // Concurrent changes
 
     @Test
     void aTopicThatIsDeletedUnderACommitIsLeftOut() throws Exception {
@@ -225,14 +226,14 @@ class PostgresGroupBehaviourTest {
                 Statement statement = deleter.createStatement()) {
             deleter.setAutoCommit(false);
             statement.execute("DELETE FROM rowlock.topic WHERE name = 'gone'");
-            CompletionStage<CommitBatchResult> one =
+            CompletionStage<GroupStore.CommitResult> one =
                     groups.commitOffsets(slotOfOne, List.of(commit("one", gone, 0, 1)));
-            CompletionStage<CommitBatchResult> many = groups.commitOffsets(
+            CompletionStage<GroupStore.CommitResult> many = groups.commitOffsets(
                     held, List.of(commit("many", gone, 0, 1), commit("many", stays, 0, 2), commit("new", stays, 0, 3)));
             awaitWaiting(2);
             deleter.commit();
-            assertThat(Wait.result(one)).isEqualTo(new CommitBatchResult(Set.of(), Set.of(gone)));
-            assertThat(Wait.result(many)).isEqualTo(new CommitBatchResult(Set.of(), Set.of(gone)));
+            assertThat(Wait.result(one)).isEqualTo(new GroupStore.CommitResult(Set.of(), Set.of(gone)));
+            assertThat(Wait.result(many)).isEqualTo(new GroupStore.CommitResult(Set.of(), Set.of(gone)));
         }
         assertThat(offsetsOf("one")).isEmpty();
         assertThat(offsetsOf("many")).containsExactly(2L);
@@ -255,7 +256,7 @@ class PostgresGroupBehaviourTest {
     }
 
     @Test
-    void aWriteWhoseConnectionBreaksIsNotRepeatedAndTheNextTakeoverSetsAllRight() throws Exception {
+    void aWriteWithABrokenConnectionIsNotRetriedAndIsFencedByTheNextTakeover() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         Wait.result(groups.commitOffsets(held, List.of(commit("g", topic, 0, 1))));
@@ -263,7 +264,8 @@ class PostgresGroupBehaviourTest {
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
             statement.execute("SELECT 1 FROM rowlock.committed_offset FOR UPDATE");
-            CompletionStage<CommitBatchResult> write = groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
+            CompletionStage<GroupStore.CommitResult> write =
+                    groups.commitOffsets(held, List.of(commit("g", topic, 0, 2)));
             awaitWaiting(1);
             statement.execute("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
                     + " WHERE application_name = 'rowlock-coordinator'");
@@ -329,7 +331,7 @@ class PostgresGroupBehaviourTest {
     }
 
     @Test
-    void noCommitAndNoQuestionReadsTheWholeTable() throws Exception {
+    void noCommitOrFetchScansTheTable() throws Exception {
         UUID topic = topic("t");
         Map<Integer, Long> held = acquire();
         // Statements are planned when they are first run, for a table that is still empty.
@@ -354,7 +356,7 @@ class PostgresGroupBehaviourTest {
         assertThat(ask(scans)).isEqualTo(before);
     }
 
-    /** The statistics of a session are seen by others when it is told to show them: so each one that there may be is. */
+    /** A session's statistics become visible only when flushed, so flush those of every pooled session. */
     private String ask(String sql) throws SQLException {
         onEachSession(coordinatorSource, "SELECT pg_stat_force_next_flush()");
         onEachSession(dataSource, "SELECT pg_stat_force_next_flush()");

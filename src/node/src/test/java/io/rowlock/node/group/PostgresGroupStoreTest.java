@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The contract of every store of groups, kept by the one in PostgreSQL. */
+/** Runs the {@code GroupStore} contract tests against PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 class PostgresGroupStoreTest extends GroupStoreContract {

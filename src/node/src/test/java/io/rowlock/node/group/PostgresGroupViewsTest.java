@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an operator sees of groups. */
+/** Tests the SQL views of groups. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(180)

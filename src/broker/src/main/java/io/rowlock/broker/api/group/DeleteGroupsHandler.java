@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** DeleteGroups, versions 0 to 3: groups without members, with their committed offsets. */
+/** Handles DeleteGroups, versions 0 to 3. Deletes empty groups with their committed offsets. */
 public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest, DeleteGroupsResponse> {
 
     /** Groups that one request queues at a time. Other clients' commits and rebalances run between two batches. */
@@ -41,8 +41,8 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
         int end = Math.min(groupIds.size(), results.size() + BATCH_SIZE);
         FanOut.<String, DeletableGroupResult>collect(
                 groupIds.subList(results.size(), end),
-                (groupId, answer) ->
-                        coordinator.deleteGroup(groupId, context, error -> answer.accept(result(groupId, error))),
+                (groupId, callback) ->
+                        coordinator.deleteGroup(groupId, context, error -> callback.accept(result(groupId, error))),
                 batch -> {
                     results.addAll(batch);
                     if (end < groupIds.size() && !isStalled(batch)) {

@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeGroups, versions 0 to 6. A group that does not exist is an error since version 6, and dead before (KIP-1043). Each
- * group is described once, however often it is asked for.
+ * Handles DescribeGroups, versions 0 to 6. An unknown group is an error from version 6, and Dead before (KIP-1043). A
+ * group that is requested twice is described once.
  */
 public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponse> {
 
     private static final short MESSAGE_VERSION = 6;
 
-    /** What a group, or a member, takes in the answer besides what it says and is assigned; roughly. */
+    /** The estimated size of a group or member in the response, without its strings, metadata and assignment. */
     private static final long OVERHEAD_BYTES = 256;
 
     private final GroupCoordinator coordinator;
@@ -42,10 +42,10 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
         ResponseSizeBudget budget = new ResponseSizeBudget();
         FanOut.<String, DescribedGroup>collect(
                 new LinkedHashSet<>(request.groups()),
-                (groupId, answer) -> coordinator.describe(
+                (groupId, callback) -> coordinator.describe(
                         groupId,
                         context,
-                        found -> answer.accept(
+                        found -> callback.accept(
                                 found.group() == null
                                         ? errorResponse(
                                                 groupId,
@@ -62,14 +62,14 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
 
     private static DescribedGroup errorResponse(
             String groupId, ErrorCode error, short version, boolean withOperations) {
-        DescribedGroup refused = new DescribedGroup().setGroupId(groupId);
+        DescribedGroup failed = new DescribedGroup().setGroupId(groupId);
         if (error != ErrorCode.GROUP_ID_NOT_FOUND) {
-            return refused.setErrorCode(error.code());
+            return failed.setErrorCode(error.code());
         }
-        refused.setGroupState(ClassicGroupState.DEAD.displayName());
+        failed.setGroupState(ClassicGroupState.DEAD.displayName());
         return version < MESSAGE_VERSION
-                ? refused.setAuthorizedOperations(operations(withOperations))
-                : refused.setErrorCode(error.code()).setErrorMessage("Group " + groupId + " not found.");
+                ? failed.setAuthorizedOperations(operations(withOperations))
+                : failed.setErrorCode(error.code()).setErrorMessage("Group " + groupId + " not found.");
     }
 
     private static DescribedGroup describeWithinBudget(
@@ -78,12 +78,12 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
         if (budget.tryReserve(bytes(described))) {
             return described;
         }
-        DescribedGroup refused = new DescribedGroup()
+        DescribedGroup failed = new DescribedGroup()
                 .setGroupId(group.groupId())
                 .setErrorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code());
         return version < MESSAGE_VERSION
-                ? refused
-                : refused.setErrorMessage("The groups before it are all that one answer has room for; ask for fewer.");
+                ? failed
+                : failed.setErrorMessage("The response is full. Describe fewer groups in one request.");
     }
 
     private static long bytes(DescribedGroup group) {
@@ -115,11 +115,11 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
                 .setAuthorizedOperations(operations(withOperations));
     }
 
-    private static int operations(boolean asked) {
-        return asked ? AuthorizedOperations.GROUP : AuthorizedOperations.OMITTED;
+    private static int operations(boolean requested) {
+        return requested ? AuthorizedOperations.GROUP : AuthorizedOperations.OMITTED;
     }
 
-    /** @param protocol by which shares are assigned, or null if they are not yet */
+    /** @param protocol the selected assignor, or null if the group is not stable */
     private static DescribedGroupMember description(MemberSnapshot member, @Nullable String protocol) {
         Bytes metadata = member.protocols().stream()
                 .filter(own -> own.name().equals(protocol))

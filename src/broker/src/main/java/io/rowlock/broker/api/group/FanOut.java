@@ -8,26 +8,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Asks for several things at once, whichever threads the answers come on, and tells them all in the order of the questions. */
+/**
+ * Runs several asynchronous calls at once and collects their results in input order. The results may arrive on any
+ * thread.
+ */
 final class FanOut {
 
     private FanOut() {}
 
-    /** @param ask passes on the answer to one question, exactly once */
-    static <Q, A> void collect(Collection<Q> questions, BiConsumer<Q, Consumer<A>> ask, Consumer<List<A>> then) {
-        if (questions.isEmpty()) {
+    /** @param call must pass the result for one input to its callback exactly once */
+    static <I, R> void collect(Collection<I> inputs, BiConsumer<I, Consumer<R>> call, Consumer<List<R>> then) {
+        if (inputs.isEmpty()) {
             then.accept(List.of());
             return;
         }
-        ConcurrentSkipListMap<Integer, A> answers = new ConcurrentSkipListMap<>();
-        AtomicInteger missing = new AtomicInteger(questions.size());
+        ConcurrentSkipListMap<Integer, R> results = new ConcurrentSkipListMap<>();
+        AtomicInteger missing = new AtomicInteger(inputs.size());
         int place = 0;
-        for (Q question : questions) {
+        for (I input : inputs) {
             int here = place++;
-            ask.accept(question, answer -> {
-                answers.put(here, answer);
+            call.accept(input, result -> {
+                results.put(here, result);
                 if (missing.decrementAndGet() == 0) {
-                    then.accept(new ArrayList<>(answers.values()));
+                    then.accept(new ArrayList<>(results.values()));
                 }
             });
         }

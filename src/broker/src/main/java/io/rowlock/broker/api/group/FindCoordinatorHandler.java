@@ -16,21 +16,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FindCoordinator, versions 0 to 6, for groups, also many at once (KIP-699). Coordinators of transactions and of share groups
- * are refused, since there are none, with an error that no client tries again: UNSUPPORTED_VERSION. To that one librdkafka,
- * which asks for one key at a time, would come back for as long as it may: of its errors here it takes as final only those of authorization.
+ * Handles FindCoordinator for groups, versions 0 to 6, including batches (KIP-699).
+ *
+ *
+ * <p>There are no transaction or share coordinators, so those lookups fail with UNSUPPORTED_VERSION, which is not
+ * retriable. librdkafka sends unbatched lookups and retries every error except authorization errors. An unbatched
+ * transaction lookup therefore fails with TRANSACTIONAL_ID_AUTHORIZATION_FAILED.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
 
     private static final short BATCH_VERSION = 4;
-    /** What Kafka says there before there were batches; afterwards it says nothing. */
+    /** Kafka's error message for success in the versions without batches. */
     private static final String NO_ERROR = "NONE";
 
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
 
-    /** What a key takes in the answer besides texts. */
+    /** The size of a key's entry in the response, without its strings. */
     private static final int KEY_BYTES = 20;
 
     private final GroupCoordinator coordinator;
@@ -62,7 +65,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                 .setPort(found.port()));
     }
 
-    /** For a key that the answer has no room for the error that has clients ask again. */
+    /** Looks up a key. Returns a retriable error if the response is full. */
     private Coordinator find(RequestContext context, byte type, String key, ResponseSizeBudget budget) {
         Coordinator found = find(context, type, key);
         String message = found.errorMessage();
@@ -73,24 +76,27 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     }
 
     private Coordinator find(RequestContext context, byte type, String key) {
-        Coordinator answer = new Coordinator().setKey(key);
+        Coordinator entry = new Coordinator().setKey(key);
         if (type != GROUP) {
             return switch (type) {
-                case TRANSACTION -> failure(answer, noTransactions(context), "There are no transactions.");
-                case SHARE -> failure(answer, ErrorCode.UNSUPPORTED_VERSION, "There are no share groups.");
-                default ->
-                    failure(answer, ErrorCode.INVALID_REQUEST, "There are no coordinators of type " + type + ".");
+                case TRANSACTION -> failure(entry, noTransactions(context), "There are no transactions.");
+                case SHARE -> failure(entry, ErrorCode.UNSUPPORTED_VERSION, "There are no share groups.");
+                default -> failure(entry, ErrorCode.INVALID_REQUEST, "Unknown coordinator key type " + type + ".");
             };
         }
         int holder = coordinator.coordinatorNodeId(key);
         NodeInfo node = holder == SlotHolder.NO_NODE ? null : image.get().node(holder);
         if (node == null || !node.isServing()) {
-            return failure(answer, ErrorCode.COORDINATOR_NOT_AVAILABLE, "No node that is alive has the group's slot.");
+            return failure(
+                    entry, ErrorCode.COORDINATOR_NOT_AVAILABLE, "No live node coordinates this group yet. Try again.");
         }
         Endpoint endpoint = node.endpoints().get(context.listener());
         return endpoint == null
-                ? failure(answer, ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator does not have this listener.")
-                : answer.setNodeId(holder)
+                ? failure(
+                        entry,
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        "The coordinator has no listener " + context.listener() + ".")
+                : entry.setNodeId(holder)
                         .setHost(endpoint.host())
                         .setPort(endpoint.port())
                         .setErrorMessage("");
@@ -102,8 +108,8 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                 : ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     }
 
-    private static Coordinator failure(Coordinator answer, ErrorCode error, @Nullable String message) {
-        return answer.setErrorCode(error.code())
+    private static Coordinator failure(Coordinator entry, ErrorCode error, @Nullable String message) {
+        return entry.setErrorCode(error.code())
                 .setErrorMessage(message)
                 .setNodeId(-1)
                 .setHost("")

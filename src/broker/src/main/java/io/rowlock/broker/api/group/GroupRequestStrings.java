@@ -7,11 +7,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What clients may call groups and themselves, so that it can be kept. */
+/** Validates and truncates the strings in group requests, so that they can be stored and logged. */
 final class GroupRequestStrings {
 
     private static final int INSTANCE_ID_BYTES_MAX = 1_000;
-    /** So that the id of a member, which begins with it, fits into every version of every answer. */
+    /** A member id starts with the client id, and must fit into every response version. */
     private static final int CLIENT_ID_CHARS_MAX = 1_000;
 
     /** Kafka's clients send no more. */
@@ -19,14 +19,14 @@ final class GroupRequestStrings {
 
     private GroupRequestStrings() {}
 
-    /** INVALID_GROUP_ID for what no group with members can be called. */
+    /** Returns INVALID_GROUP_ID if the id is empty or too long. */
     static ErrorCode check(String groupId) {
         return groupId.isEmpty() || !GroupWriteValidator.isValidGroupId(groupId)
                 ? ErrorCode.INVALID_GROUP_ID
                 : ErrorCode.NONE;
     }
 
-    /** As {@link #check(String)}; INVALID_REQUEST for what no static member can be called. */
+    /** Like {@link #check(String)}, and returns INVALID_REQUEST if the instance id is too long. */
     static ErrorCode check(String groupId, @Nullable String instanceId) {
         ErrorCode error = check(groupId);
         if (error != ErrorCode.NONE || instanceId == null) {
@@ -36,7 +36,7 @@ final class GroupRequestStrings {
         return usable ? ErrorCode.NONE : ErrorCode.INVALID_REQUEST;
     }
 
-    /** How the client names itself, as far as that can be kept. */
+    /** Returns the client id, truncated to the stored limit. */
     static String clientId(RequestContext context) {
         String given = context.clientId();
         if (given == null) {
@@ -49,7 +49,7 @@ final class GroupRequestStrings {
         return given.substring(0, end);
     }
 
-    /** Why a client joins or leaves (KIP-800), as one line of a log; null if it does not say. */
+    /** Returns the reason for a join or leave (KIP-800) as a single log line, or null if there is none. */
     static @Nullable String reason(@Nullable String given) {
         if (given == null || given.isEmpty()) {
             return null;
@@ -58,7 +58,7 @@ final class GroupRequestStrings {
         return cut.replaceAll("\\p{Cntrl}", " ");
     }
 
-    /** As Kafka prints it: {@code /127.0.0.1}; empty if unknown. */
+    /** Returns the client's address in Kafka's format, {@code /127.0.0.1}, or an empty string if unknown. */
     static String clientHost(RequestContext context) {
         InetSocketAddress address = context.clientAddress();
         return address == null || address.getAddress() == null

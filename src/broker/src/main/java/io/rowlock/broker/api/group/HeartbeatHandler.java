@@ -9,7 +9,7 @@ import io.rowlock.protocol.message.HeartbeatRequest;
 import io.rowlock.protocol.message.HeartbeatResponse;
 import java.util.function.Consumer;
 
-/** Heartbeat, versions 0 to 4. */
+/** Handles Heartbeat, versions 0 to 4. */
 public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, HeartbeatResponse> {
 
     private final GroupCoordinator coordinator;
@@ -20,26 +20,26 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, Hear
 
     @Override
     public void handle(RequestContext context, HeartbeatRequest request, Consumer<HeartbeatResponse> reply) {
-        Consumer<ErrorCode> answer = error -> reply.accept(new HeartbeatResponse().setErrorCode(error.code()));
+        Consumer<ErrorCode> callback = error -> reply.accept(new HeartbeatResponse().setErrorCode(error.code()));
         ErrorCode error = GroupRequestStrings.check(request.groupId());
         if (error != ErrorCode.NONE) {
-            answer.accept(error);
+            callback.accept(error);
             return;
         }
         MemberClaim claim = new MemberClaim(request.memberId(), request.groupInstanceId(), request.generationId());
         coordinator.onGroupImmediately(
                 request.groupId(),
                 context,
-                (group, now) -> group.heartbeat(claim, now, answer),
-                refusal -> answer.accept(clientError(refusal)));
+                (group, now) -> group.heartbeat(claim, now, callback),
+                rejection -> callback.accept(clientError(rejection)));
     }
 
-    private static ErrorCode clientError(ErrorCode refusal) {
-        return switch (refusal) {
+    private static ErrorCode clientError(ErrorCode rejection) {
+        return switch (rejection) {
             case GROUP_ID_NOT_FOUND -> ErrorCode.UNKNOWN_MEMBER_ID;
-            // Its session begins anew when the group is loaded, so there is nothing that it should do.
+            // The session restarts when the group is loaded, so the member need not do anything.
             case COORDINATOR_LOAD_IN_PROGRESS -> ErrorCode.NONE;
-            default -> refusal;
+            default -> rejection;
         };
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** JoinGroup, versions 0 to 9. Answered when the members of the next generation are known. */
+/** Handles JoinGroup, versions 0 to 9. Responds when the members of the next generation are known. */
 public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupResponse> {
 
     private static final short KNOWN_MEMBER_ID_VERSION = 4;
@@ -33,11 +33,11 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
 
     @Override
     public void handle(RequestContext context, JoinGroupRequest request, Consumer<JoinGroupResponse> reply) {
-        Consumer<JoinResult> answer = decided -> reply.accept(response(decided, context.apiVersion()));
-        Consumer<ErrorCode> refused = error -> answer.accept(JoinResult.failure(error, request.memberId()));
+        Consumer<JoinResult> callback = decided -> reply.accept(response(decided, context.apiVersion()));
+        Consumer<ErrorCode> onError = error -> callback.accept(JoinResult.failure(error, request.memberId()));
         ErrorCode error = GroupRequestStrings.check(request.groupId(), request.groupInstanceId());
         if (error != ErrorCode.NONE) {
-            refused.accept(error);
+            onError.accept(error);
             return;
         }
         JoinCommand command = command(context, request);
@@ -45,9 +45,9 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
                 request.groupId(),
                 request.memberId().isEmpty(),
                 context,
-                (group, now) -> group.join(command, now, answer),
-                refusal -> refused.accept(
-                        refusal == ErrorCode.GROUP_ID_NOT_FOUND ? ErrorCode.UNKNOWN_MEMBER_ID : refusal));
+                (group, now) -> group.join(command, now, callback),
+                rejection -> onError.accept(
+                        rejection == ErrorCode.GROUP_ID_NOT_FOUND ? ErrorCode.UNKNOWN_MEMBER_ID : rejection));
     }
 
     private static JoinCommand command(RequestContext context, JoinGroupRequest request) {
@@ -66,12 +66,12 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
                 version >= SKIP_ASSIGNMENT_VERSION);
     }
 
-    /** Version 0 cannot tell it: then a member may take as long to join again as it may stay silent. */
+    /** Version 0 has no rebalance timeout, and uses the session timeout instead. */
     private static int rebalanceTimeoutMs(JoinGroupRequest request) {
         return request.rebalanceTimeoutMs() < 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
     }
 
-    /** Of two with the same name the first counts. */
+    /** Returns the protocols. The first of several with the same name wins. */
     private static List<JoinProtocol> protocols(JoinGroupRequest request) {
         List<JoinProtocol> protocols = new ArrayList<>(request.protocols().size());
         Set<String> names = new HashSet<>();
@@ -83,23 +83,24 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
         return List.copyOf(protocols);
     }
 
-    private static JoinGroupResponse response(JoinResult answer, short version) {
-        List<JoinGroupResponseMember> members = new ArrayList<>(answer.members().size());
-        for (JoinResult.JoinedMember member : answer.members()) {
+    private static JoinGroupResponse response(JoinResult callback, short version) {
+        List<JoinGroupResponseMember> members =
+                new ArrayList<>(callback.members().size());
+        for (JoinResult.JoinedMember member : callback.members()) {
             members.add(new JoinGroupResponseMember()
                     .setMemberId(member.memberId())
                     .setGroupInstanceId(member.instanceId())
                     .setMetadata(member.metadata().array()));
         }
-        boolean unnamed = answer.protocol() == null && version < NULLABLE_PROTOCOL_VERSION;
+        boolean unnamed = callback.protocol() == null && version < NULLABLE_PROTOCOL_VERSION;
         return new JoinGroupResponse()
-                .setErrorCode(answer.error().code())
-                .setGenerationId(answer.generation())
-                .setProtocolType(answer.protocolType())
-                .setProtocolName(unnamed ? "" : answer.protocol())
-                .setLeader(answer.leader())
-                .setSkipAssignment(answer.skipAssignment())
-                .setMemberId(answer.memberId())
+                .setErrorCode(callback.error().code())
+                .setGenerationId(callback.generation())
+                .setProtocolType(callback.protocolType())
+                .setProtocolName(unnamed ? "" : callback.protocol())
+                .setLeader(callback.leader())
+                .setSkipAssignment(callback.skipAssignment())
+                .setMemberId(callback.memberId())
                 .setMembers(members);
     }
 }

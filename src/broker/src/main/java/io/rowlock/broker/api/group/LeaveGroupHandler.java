@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** LeaveGroup, versions 0 to 5: one member, and since version 3 any number of them (KIP-345). */
+/** Handles LeaveGroup, versions 0 to 5. From version 3 a request can name several members (KIP-345). */
 public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, LeaveGroupResponse> {
 
     private static final short BATCH_VERSION = 3;
@@ -26,10 +26,10 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
 
     @Override
     public void handle(RequestContext context, LeaveGroupRequest request, Consumer<LeaveGroupResponse> reply) {
-        Consumer<LeaveResult> answer = decided -> reply.accept(response(decided, context.apiVersion()));
+        Consumer<LeaveResult> callback = decided -> reply.accept(response(decided, context.apiVersion()));
         ErrorCode error = GroupRequestStrings.check(request.groupId());
         if (error != ErrorCode.NONE) {
-            answer.accept(LeaveResult.failure(error));
+            callback.accept(LeaveResult.failure(error));
             return;
         }
         List<LeavingMember> members = members(context.apiVersion(), request);
@@ -37,11 +37,11 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
                 request.groupId(),
                 false,
                 context,
-                (group, now) -> group.leave(members, now, answer),
-                refusal -> answer.accept(
-                        refusal == ErrorCode.GROUP_ID_NOT_FOUND
+                (group, now) -> group.leave(members, now, callback),
+                rejection -> callback.accept(
+                        rejection == ErrorCode.GROUP_ID_NOT_FOUND
                                 ? unknownMembers(members)
-                                : LeaveResult.failure(refusal)));
+                                : LeaveResult.failure(rejection)));
     }
 
     private static List<LeavingMember> members(short version, LeaveGroupRequest request) {
@@ -64,19 +64,20 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
                         .toList());
     }
 
-    private static LeaveGroupResponse response(LeaveResult answer, short version) {
+    private static LeaveGroupResponse response(LeaveResult callback, short version) {
         if (version < BATCH_VERSION) {
-            ErrorCode error =
-                    answer.error() == ErrorCode.NONE ? answer.members().get(0).error() : answer.error();
+            ErrorCode error = callback.error() == ErrorCode.NONE
+                    ? callback.members().get(0).error()
+                    : callback.error();
             return new LeaveGroupResponse().setErrorCode(error.code());
         }
-        List<MemberResponse> members = new ArrayList<>(answer.members().size());
-        for (LeaveResult.MemberResult left : answer.members()) {
+        List<MemberResponse> members = new ArrayList<>(callback.members().size());
+        for (LeaveResult.MemberResult left : callback.members()) {
             members.add(new MemberResponse()
                     .setMemberId(left.memberId())
                     .setGroupInstanceId(left.instanceId())
                     .setErrorCode(left.error().code()));
         }
-        return new LeaveGroupResponse().setErrorCode(answer.error().code()).setMembers(members);
+        return new LeaveGroupResponse().setErrorCode(callback.error().code()).setMembers(members);
     }
 }

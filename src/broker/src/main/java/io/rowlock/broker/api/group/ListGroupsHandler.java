@@ -4,7 +4,6 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.GroupListResult;
-import io.rowlock.broker.group.GroupOverview;
 import io.rowlock.protocol.message.ListGroupsRequest;
 import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
@@ -12,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** ListGroups, versions 0 to 5: those whose coordinator this node is, of certain states (KIP-518) and types (KIP-848). */
+/**
+ * Handles ListGroups, versions 0 to 5. Lists the groups that this node coordinates, filtered by state (KIP-518) and
+ * type (KIP-848).
+ */
 public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, ListGroupsResponse> {
 
     private static final String TYPE = "classic";
@@ -31,7 +33,7 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, Li
     private static ListGroupsResponse response(ListGroupsRequest request, GroupListResult listed) {
         List<ListedGroup> groups = new ArrayList<>();
         if (matches(request.typesFilter(), TYPE)) {
-            for (GroupOverview group : listed.groups()) {
+            for (GroupListResult.Entry group : listed.groups()) {
                 if (matches(request.statesFilter(), group.phase().displayName())) {
                     groups.add(new ListedGroup()
                             .setGroupId(group.groupId())

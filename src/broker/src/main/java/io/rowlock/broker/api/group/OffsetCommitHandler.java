@@ -26,20 +26,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** OffsetCommit, versions 2 to 10. Answered when the offsets are kept. */
+/** Handles OffsetCommit, versions 2 to 10. Responds when the offsets are persisted. */
 public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, OffsetCommitResponse> {
 
     private static final short LAST_RETENTION_VERSION = 4;
     private static final short UNKNOWN_GROUP_VERSION = 9;
     private static final short TOPIC_ID_VERSION = 10;
-    /** The longest time that can be added to the present without leaving what clocks and PostgreSQL can tell. */
+    /** The longest retention that overflows neither the clock nor a PostgreSQL timestamp. */
     private static final long RETENTION_MS_MAX = Duration.ofDays(365L * 292).toMillis();
 
     private final GroupCoordinator coordinator;
     private final Supplier<MetadataImage> image;
     private final int metadataMax;
 
-    /** @param metadataMax characters that the metadata of an offset may have */
+    /** @param metadataMax the maximum length of an offset's metadata, in characters */
     public OffsetCommitHandler(GroupCoordinator coordinator, Supplier<MetadataImage> image, int metadataMax) {
         this.coordinator = coordinator;
         this.image = image;
@@ -56,13 +56,13 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         }
         MemberClaim claim =
                 new MemberClaim(request.memberId(), request.groupInstanceId(), request.generationIdOrMemberEpoch());
-        coordinator.commit(request.groupId(), claim, plan.offsets, context, answer -> {
-            plan.applyResult(answer);
+        coordinator.commit(request.groupId(), claim, plan.offsets, context, result -> {
+            plan.applyResult(result);
             reply.accept(response);
         });
     }
 
-    /** What of one request can be committed, and where the answer to that belongs. */
+    /** The valid offsets of one request, and their entries in the response. */
     private final class Plan {
 
         private final short version;
@@ -81,62 +81,64 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         }
 
         OffsetCommitResponse response() {
-            ErrorCode refusal =
+            ErrorCode rejection =
                     GroupWriteValidator.isValidGroupId(request.groupId()) ? ErrorCode.NONE : ErrorCode.INVALID_GROUP_ID;
             MetadataImage now = image.get();
             List<OffsetCommitResponseTopic> topics =
                     new ArrayList<>(request.topics().size());
             for (OffsetCommitRequestTopic topic : request.topics()) {
-                topics.add(plan(topic, now, refusal));
+                topics.add(plan(topic, now, rejection));
             }
             return new OffsetCommitResponse().setTopics(topics);
         }
 
-        private OffsetCommitResponseTopic plan(OffsetCommitRequestTopic asked, MetadataImage now, ErrorCode refusal) {
+        private OffsetCommitResponseTopic plan(
+                OffsetCommitRequestTopic requested, MetadataImage now, ErrorCode rejection) {
             boolean byId = version >= TOPIC_ID_VERSION;
-            TopicInfo topic = byId ? now.topic(asked.topicId()) : now.topic(asked.name());
-            ErrorCode error = refusal;
+            TopicInfo topic = byId ? now.topic(requested.topicId()) : now.topic(requested.name());
+            ErrorCode error = rejection;
             if (error == ErrorCode.NONE && topic == null) {
                 error = unknownTopic();
             }
             List<OffsetCommitResponsePartition> partitions =
-                    new ArrayList<>(asked.partitions().size());
-            for (OffsetCommitRequestPartition partition : asked.partitions()) {
+                    new ArrayList<>(requested.partitions().size());
+            for (OffsetCommitRequestPartition partition : requested.partitions()) {
                 partitions.add(plan(partition, topic, error));
             }
             return new OffsetCommitResponseTopic()
-                    .setName(asked.name())
-                    .setTopicId(asked.topicId())
+                    .setName(requested.name())
+                    .setTopicId(requested.topicId())
                     .setPartitions(partitions);
         }
 
         private OffsetCommitResponsePartition plan(
-                OffsetCommitRequestPartition asked, @Nullable TopicInfo topic, ErrorCode refusal) {
-            OffsetCommitResponsePartition answer =
-                    new OffsetCommitResponsePartition().setPartitionIndex(asked.partitionIndex());
-            String metadata = asked.committedMetadata() == null ? "" : asked.committedMetadata();
-            ErrorCode error = refusal == ErrorCode.NONE && topic != null ? check(asked, topic, metadata) : refusal;
+                OffsetCommitRequestPartition requested, @Nullable TopicInfo topic, ErrorCode rejection) {
+            OffsetCommitResponsePartition result =
+                    new OffsetCommitResponsePartition().setPartitionIndex(requested.partitionIndex());
+            String metadata = requested.committedMetadata() == null ? "" : requested.committedMetadata();
+            ErrorCode error =
+                    rejection == ErrorCode.NONE && topic != null ? check(requested, topic, metadata) : rejection;
             if (error == ErrorCode.NONE && topic != null) {
-                OffsetKey key = new OffsetKey(request.groupId(), topic.id(), asked.partitionIndex());
+                OffsetKey key = new OffsetKey(request.groupId(), topic.id(), requested.partitionIndex());
                 offsets.add(new OffsetCommit(
-                        key, asked.committedOffset(), asked.committedLeaderEpoch(), metadata, retention));
-                awaited.add(answer);
+                        key, requested.committedOffset(), requested.committedLeaderEpoch(), metadata, retention));
+                awaited.add(result);
             }
-            return answer.setErrorCode(error.code());
+            return result.setErrorCode(error.code());
         }
 
-        private ErrorCode check(OffsetCommitRequestPartition asked, TopicInfo topic, String metadata) {
-            if (asked.partitionIndex() < 0
-                    || asked.partitionIndex() >= topic.partitions().size()) {
+        private ErrorCode check(OffsetCommitRequestPartition requested, TopicInfo topic, String metadata) {
+            if (requested.partitionIndex() < 0
+                    || requested.partitionIndex() >= topic.partitions().size()) {
                 return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
             }
             return metadata.length() > metadataMax ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE;
         }
 
-        void applyResult(OffsetCommitResult answer) {
-            ErrorCode error = answer.error();
+        void applyResult(OffsetCommitResult result) {
+            ErrorCode error = result.error();
             if (error == ErrorCode.NONE) {
-                markMissingTopics(answer.missingTopics());
+                markMissingTopics(result.missingTopics());
                 return;
             }
             boolean known = error != ErrorCode.GROUP_ID_NOT_FOUND || version >= UNKNOWN_GROUP_VERSION;
@@ -144,7 +146,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             awaited.forEach(partition -> partition.setErrorCode(code));
         }
 
-        /** These topics were deleted, which this node's metadata did not show yet. */
+        /** Fails the partitions of topics that were deleted after this node's metadata image. */
         private void markMissingTopics(Set<UUID> topics) {
             for (int i = 0; i < awaited.size(); i++) {
                 if (topics.contains(offsets.get(i).key().topicId())) {

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** OffsetDelete, version 0 (KIP-496): not those of topics that members of the group subscribe to. */
+/** Handles OffsetDelete, version 0 (KIP-496). Offsets of topics that members subscribe to are not deleted. */
 public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, OffsetDeleteResponse> {
 
     private final GroupCoordinator coordinator;
@@ -42,19 +42,19 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
         }
         MetadataImage now = image.get();
         List<TopicOffsetKeys> known = new ArrayList<>();
-        for (OffsetDeleteRequestTopic asked : request.topics()) {
-            TopicInfo topic = now.topic(asked.name());
+        for (OffsetDeleteRequestTopic requested : request.topics()) {
+            TopicInfo topic = now.topic(requested.name());
             if (topic != null) {
-                known.add(offsets(groupId, topic, asked));
+                known.add(offsets(groupId, topic, requested));
             }
         }
         coordinator.deleteOffsets(groupId, known, context, deleted -> reply.accept(response(request, now, deleted)));
     }
 
-    private static TopicOffsetKeys offsets(String groupId, TopicInfo topic, OffsetDeleteRequestTopic asked) {
+    private static TopicOffsetKeys offsets(String groupId, TopicInfo topic, OffsetDeleteRequestTopic requested) {
         return new TopicOffsetKeys(
                 topic.name(),
-                asked.partitions().stream()
+                requested.partitions().stream()
                         .filter(partition -> exists(topic, partition))
                         .map(partition -> new OffsetKey(groupId, topic.id(), partition.partitionIndex()))
                         .toList());
@@ -72,12 +72,12 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
             return new OffsetDeleteResponse().setErrorCode(deleted.error().code());
         }
         List<OffsetDeleteResponseTopic> topics = new ArrayList<>();
-        for (OffsetDeleteRequestTopic asked : request.topics()) {
-            TopicInfo topic = image.topic(asked.name());
-            boolean subscribed = deleted.subscribed().contains(asked.name());
+        for (OffsetDeleteRequestTopic requested : request.topics()) {
+            TopicInfo topic = image.topic(requested.name());
+            boolean subscribed = deleted.subscribed().contains(requested.name());
             topics.add(new OffsetDeleteResponseTopic()
-                    .setName(asked.name())
-                    .setPartitions(asked.partitions().stream()
+                    .setName(requested.name())
+                    .setPartitions(requested.partitions().stream()
                             .map(partition -> new OffsetDeleteResponsePartition()
                                     .setPartitionIndex(partition.partitionIndex())
                                     .setErrorCode(error(exists(topic, partition), subscribed)

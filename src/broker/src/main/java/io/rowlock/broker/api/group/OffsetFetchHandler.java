@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * OffsetFetch, versions 1 to 10. No offset is ever unstable, because there are no transactions; so RequireStable asks for
- * nothing. A group that is named twice is answered once, for what is asked of it first, and so is each of its partitions.
+ * Handles OffsetFetch, versions 1 to 10. RequireStable has no effect, because there are no transactions. If a request
+ * repeats a group or a partition, only the first entry counts.
  */
 public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetFetchResponse> {
 
@@ -31,7 +31,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     private static final short BATCH_VERSION = 8;
     private static final short TOPIC_ID_VERSION = 10;
 
-    /** What a partition takes in the answer besides its metadata; roughly. */
+    /** The estimated size of a partition in the response, without its metadata. */
     static final int OFFSET_BYTES = 32;
 
     private final GroupCoordinator coordinator;
@@ -47,12 +47,12 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         short version = context.apiVersion();
         ResponseSizeBudget budget = new ResponseSizeBudget();
         if (version < BATCH_VERSION) {
-            fetch(context, budget, asGroup(request), answer -> reply.accept(single(version, request, answer)));
+            fetch(context, budget, asGroup(request), result -> reply.accept(single(version, request, result)));
             return;
         }
         FanOut.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>collect(
                 distinctGroups(request.groups()),
-                (group, answer) -> fetch(context, budget, group, answer),
+                (group, callback) -> fetch(context, budget, group, callback),
                 groups -> reply.accept(new OffsetFetchResponse().setGroups(groups)));
     }
 
@@ -65,24 +65,24 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     private void fetch(
             RequestContext context,
             ResponseSizeBudget budget,
-            OffsetFetchRequestGroup asked,
-            Consumer<OffsetFetchResponseGroup> answer) {
-        if (!GroupWriteValidator.isValidGroupId(asked.groupId())) {
-            answer.accept(new OffsetFetchResponseGroup()
-                    .setGroupId(asked.groupId())
+            OffsetFetchRequestGroup requested,
+            Consumer<OffsetFetchResponseGroup> callback) {
+        if (!GroupWriteValidator.isValidGroupId(requested.groupId())) {
+            callback.accept(new OffsetFetchResponseGroup()
+                    .setGroupId(requested.groupId())
                     .setErrorCode(ErrorCode.INVALID_GROUP_ID.code()));
             return;
         }
         boolean byId = context.apiVersion() >= TOPIC_ID_VERSION;
-        OffsetFetchTopics topics = new OffsetFetchTopics(image.get(), byId, asked.topics());
+        OffsetFetchTopics topics = new OffsetFetchTopics(image.get(), byId, requested.topics());
         coordinator.fetch(
-                topics.query(asked.groupId()),
+                topics.query(requested.groupId()),
                 context,
-                found -> answer.accept(
+                found -> callback.accept(
                         topics.knowsAllTopics(found.offsets()) && budget.tryReserve(bytes(found))
-                                ? group(asked, topics, found)
+                                ? group(requested, topics, found)
                                 : new OffsetFetchResponseGroup()
-                                        .setGroupId(asked.groupId())
+                                        .setGroupId(requested.groupId())
                                         .setErrorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())));
     }
 
@@ -93,14 +93,14 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     }
 
     private static OffsetFetchResponseGroup group(
-            OffsetFetchRequestGroup asked, OffsetFetchTopics topics, OffsetFetchResult found) {
-        OffsetFetchResponseGroup group = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
+            OffsetFetchRequestGroup requested, OffsetFetchTopics topics, OffsetFetchResult found) {
+        OffsetFetchResponseGroup group = new OffsetFetchResponseGroup().setGroupId(requested.groupId());
         return found.error() == ErrorCode.NONE
                 ? group.setTopics(topics.response(found.offsets()))
                 : group.setErrorCode(clientError(found.error()).code());
     }
 
-    /** Java clients before 4.0 end by the one error, and look for the coordinator again by the other. */
+    /** Java clients before 4.0 treat COORDINATOR_NOT_AVAILABLE as fatal here, but retry on NOT_COORDINATOR. */
     private static ErrorCode clientError(ErrorCode error) {
         return error == ErrorCode.COORDINATOR_NOT_AVAILABLE ? ErrorCode.NOT_COORDINATOR : error;
     }
@@ -119,8 +119,8 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     }
 
     private static OffsetFetchResponse single(
-            short version, OffsetFetchRequest request, OffsetFetchResponseGroup answer) {
-        short error = answer.errorCode();
+            short version, OffsetFetchRequest request, OffsetFetchResponseGroup result) {
+        short error = result.errorCode();
         if (error != ErrorCode.NONE.code() && version < GROUP_ERROR_VERSION && request.topics() != null) {
             // Version 1 has no other place for an error.
             return new OffsetFetchResponse()
@@ -134,7 +134,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         }
         return new OffsetFetchResponse()
                 .setErrorCode(error)
-                .setTopics(answer.topics().stream()
+                .setTopics(result.topics().stream()
                         .map(topic -> new OffsetFetchResponseTopic()
                                 .setName(topic.name())
                                 .setPartitions(topic.partitions().stream()

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The topics of which a client wants a group's committed offsets. For one group of one request. */
+/** The topics that an OffsetFetch request selects for one group. Builds the store query and the response. */
 final class OffsetFetchTopics {
 
     private final MetadataImage image;
@@ -29,20 +29,20 @@ final class OffsetFetchTopics {
 
     /**
      * @param byId whether topics are named by their ids
-     * @param asked null for all that the group has committed
+     * @param requested null for all offsets of the group
      */
-    OffsetFetchTopics(MetadataImage image, boolean byId, @Nullable List<OffsetFetchRequestTopics> asked) {
+    OffsetFetchTopics(MetadataImage image, boolean byId, @Nullable List<OffsetFetchRequestTopics> requested) {
         this.image = image;
         this.byId = byId;
-        this.requested = asked == null ? null : deduplicate(byId, asked);
+        this.requested = requested == null ? null : deduplicate(byId, requested);
     }
 
-    /** Each topic, and of it each partition, once. */
+    /** Removes duplicate topics and partitions. */
     private static Collection<OffsetFetchRequestTopics> deduplicate(
-            boolean byId, List<OffsetFetchRequestTopics> asked) {
+            boolean byId, List<OffsetFetchRequestTopics> requested) {
         Map<Object, OffsetFetchRequestTopics> topics = new LinkedHashMap<>();
         Map<Object, Set<Integer>> indexes = new HashMap<>();
-        for (OffsetFetchRequestTopics each : asked) {
+        for (OffsetFetchRequestTopics each : requested) {
             Object key = byId ? each.topicId() : each.name();
             topics.putIfAbsent(key, each);
             indexes.computeIfAbsent(key, topic -> new LinkedHashSet<>()).addAll(each.partitionIndexes());
@@ -60,8 +60,8 @@ final class OffsetFetchTopics {
     }
 
     /**
-     * Asks for all that the group has committed, too, where this node has not heard of a topic's name: it may be new, and another
-     * coordinator may have kept offsets of it; see {@link #knowsAllTopics}.
+     * Builds the query. It selects all offsets of the group if a topic name is unknown here. The topic may be new, and
+     * another coordinator may have committed offsets for it; see {@link #knowsAllTopics}.
      */
     CommittedOffsetQuery query(String groupId) {
         if (requested == null || (!byId && requested.stream().anyMatch(each -> topic(each) == null))) {
@@ -79,31 +79,31 @@ final class OffsetFetchTopics {
     }
 
     /**
-     * Whether it is known whose offsets these are. If not, the node is about to hear of a new topic, and whoever asks must ask
-     * again: a consumer that is told that nothing is committed begins elsewhere.
+     * Whether this node knows the topics of these offsets. If not, its metadata is stale and the client must retry. A
+     * consumer that saw no committed offset would reset its position.
      */
     boolean knowsAllTopics(List<CommittedOffset> offsets) {
         return byId || offsets.stream().allMatch(offset -> image.topic(offset.topicId()) != null);
     }
 
-    /** @param offsets that it {@link #knowsAllTopics} */
+    /** @param offsets for which {@link #knowsAllTopics} is true */
     List<OffsetFetchResponseTopics> response(List<CommittedOffset> offsets) {
         Map<UUID, Map<Integer, CommittedOffset>> found = new LinkedHashMap<>();
         for (CommittedOffset offset : offsets) {
             found.computeIfAbsent(offset.topicId(), id -> new HashMap<>()).put(offset.partition(), offset);
         }
-        List<OffsetFetchResponseTopics> answer = new ArrayList<>();
+        List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         if (requested == null) {
-            found.forEach((id, partitions) -> addAll(answer, id, partitions));
+            found.forEach((id, partitions) -> addAll(topics, id, partitions));
         } else {
-            requested.forEach(each -> answer.add(response(each, found)));
+            requested.forEach(each -> topics.add(response(each, found)));
         }
-        return answer;
+        return topics;
     }
 
-    private void addAll(List<OffsetFetchResponseTopics> answer, UUID id, Map<Integer, CommittedOffset> partitions) {
+    private void addAll(List<OffsetFetchResponseTopics> topics, UUID id, Map<Integer, CommittedOffset> partitions) {
         TopicInfo topic = image.topic(id);
-        answer.add(new OffsetFetchResponseTopics()
+        topics.add(new OffsetFetchResponseTopics()
                 .setName(topic == null ? "" : topic.name())
                 .setTopicId(id)
                 .setPartitions(partitions.values().stream()

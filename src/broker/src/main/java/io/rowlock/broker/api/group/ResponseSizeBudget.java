@@ -3,17 +3,17 @@ package io.rowlock.broker.api.group;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How much goes into the answer to one request about many groups. Whichever group comes after it is full is to be asked for
- * again, which Kafka's clients do without those that were answered: so every request gets further. Thread-safe.
+ * Limits the size of a response about many groups. Groups beyond the limit get a retriable error. Kafka's clients retry
+ * only those groups, so each request makes progress. Thread-safe.
  */
 final class ResponseSizeBudget {
 
-    /** Beyond so many bytes, roughly, an answer takes in no more groups. */
+    /** The estimated size from which a response takes no more groups. */
     static final long BYTES_MAX = 16L << 20;
 
     private final AtomicLong reserved = new AtomicLong();
 
-    /** Takes {@code bytes}; false, and nothing may go in, once the groups before have taken all. */
+    /** Reserves {@code bytes}. Returns false if earlier groups have used up the budget. */
     boolean tryReserve(long bytes) {
         return reserved.getAndAdd(bytes) < BYTES_MAX;
     }

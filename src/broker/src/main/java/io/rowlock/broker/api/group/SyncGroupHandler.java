@@ -15,10 +15,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** SyncGroup, versions 0 to 5. Answered when the leader has assigned. */
+/** Handles SyncGroup, versions 0 to 5. Responds when the leader's assignment is persisted. */
 public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, SyncGroupResponse> {
 
-    /** Since then members must say which protocol they use (KIP-559). */
+    /** From this version a member must send its protocol type and name (KIP-559). */
     private static final short PROTOCOL_VERSION = 5;
 
     private final GroupCoordinator coordinator;
@@ -29,11 +29,11 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
 
     @Override
     public void handle(RequestContext context, SyncGroupRequest request, Consumer<SyncGroupResponse> reply) {
-        Consumer<SyncResult> answer = decided -> reply.accept(response(decided));
-        Consumer<ErrorCode> refused = error -> answer.accept(SyncResult.failure(error));
+        Consumer<SyncResult> callback = decided -> reply.accept(response(decided));
+        Consumer<ErrorCode> onError = error -> callback.accept(SyncResult.failure(error));
         ErrorCode error = check(context.apiVersion(), request);
         if (error != ErrorCode.NONE) {
-            refused.accept(error);
+            onError.accept(error);
             return;
         }
         SyncCommand command = command(request);
@@ -41,16 +41,16 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
                 request.groupId(),
                 false,
                 context,
-                (group, now) -> group.sync(command, now, answer),
-                refusal -> refused.accept(clientError(refusal)));
+                (group, now) -> group.sync(command, now, callback),
+                rejection -> onError.accept(clientError(rejection)));
     }
 
-    private static ErrorCode clientError(ErrorCode refusal) {
-        return switch (refusal) {
+    private static ErrorCode clientError(ErrorCode rejection) {
+        return switch (rejection) {
             case GROUP_ID_NOT_FOUND -> ErrorCode.UNKNOWN_MEMBER_ID;
-            // Java clients do not expect this one here and end; as with Apache Kafka they join again instead.
+            // Java clients treat this error as fatal here. As with Apache Kafka, they rejoin instead.
             case COORDINATOR_LOAD_IN_PROGRESS -> ErrorCode.REBALANCE_IN_PROGRESS;
-            default -> refusal;
+            default -> rejection;
         };
     }
 
@@ -73,11 +73,11 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
                 assignments);
     }
 
-    private static SyncGroupResponse response(SyncResult answer) {
+    private static SyncGroupResponse response(SyncResult callback) {
         return new SyncGroupResponse()
-                .setErrorCode(answer.error().code())
-                .setProtocolType(answer.protocolType())
-                .setProtocolName(answer.protocol())
-                .setAssignment(answer.assignment().array());
+                .setErrorCode(callback.error().code())
+                .setProtocolType(callback.protocolType())
+                .setProtocolName(callback.protocol())
+                .setAssignment(callback.assignment().array());
     }
 }

@@ -1,4 +1,4 @@
-/** Consumer groups and their committed offsets. */
+/** Request handlers for consumer groups and their committed offsets. */
 @NullMarked
 package io.rowlock.broker.api.group;
 

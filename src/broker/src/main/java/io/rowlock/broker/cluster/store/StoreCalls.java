@@ -4,8 +4,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Makes store calls from periodic tasks. */
+/** Guards store calls and their callbacks, so that one exception cannot stop a periodic task or affect other requests. */
 public final class StoreCalls {
+
+    private static final System.Logger LOG = System.getLogger(StoreCalls.class.getName());
 
     private StoreCalls() {}
 
@@ -18,6 +20,15 @@ public final class StoreCalls {
             return call.get();
         } catch (RuntimeException | Error e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Runs a callback and logs its exception, so that the other callbacks of the same store call still run. */
+    public static void runCallback(Runnable callback) {
+        try {
+            callback.run();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.ERROR, "Failed to complete a request. This is a bug; please report it.", e);
         }
     }
 }

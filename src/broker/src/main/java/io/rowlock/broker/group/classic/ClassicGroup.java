@@ -2,7 +2,6 @@ package io.rowlock.broker.group.classic;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
-import io.rowlock.broker.group.effects.EffectsBuilder;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.ports.RandomSource;
@@ -13,10 +12,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group of the classic protocol, whose members assign among themselves: who belongs to it, and which generation it is in. It
- * decides only: nothing here waits, reads a clock or does I/O. Confined to its owner; times are monotonic nanoseconds.
+ * The state machine of a group that uses the classic rebalance protocol, in which the leader computes the assignment.
+ * It never blocks, reads a clock or does I/O. Confined to its owner. Times are monotonic nanoseconds.
  *
- * <p>Every request is answered by an {@link DeferredResponse} in some event's effects, its own or a later one's.
+ *
+ * <p>Each request gets a {@link DeferredResponse}, in the effects of its own event or of a later one.
  */
 public final class ClassicGroup {
 
@@ -25,98 +25,98 @@ public final class ClassicGroup {
     private final JoinProcessor joining;
     private final SyncProcessor syncing;
     private final LeaveProcessor leaving;
-    /** Never later than the first thing that is due, often earlier: timeouts that begin again do not move it. */
+    /** A lower bound of the next deadline. Renewing a timeout does not advance it. */
     private long nextDueNanos = Long.MAX_VALUE;
 
-    /** A group that nobody has joined yet. */
+    /** Creates an empty group. */
     public ClassicGroup(String groupId, ClassicGroupSettings settings, RandomSource random) {
         this(GroupSnapshot.empty(groupId), settings, random);
     }
 
-    private ClassicGroup(GroupSnapshot kept, ClassicGroupSettings settings, RandomSource random) {
-        state = new ClassicGroupMetadata(kept);
+    private ClassicGroup(GroupSnapshot persisted, ClassicGroupSettings settings, RandomSource random) {
+        state = new ClassicGroupMetadata(persisted);
         rebalance = new Rebalance(state, settings.initialRebalanceDelay());
         joining = new JoinProcessor(state, rebalance, settings, random);
         syncing = new SyncProcessor(state, rebalance);
         leaving = new LeaveProcessor(state, rebalance);
     }
 
-    /** The group as it was kept. Its members' timeouts begin anew, and none of them has to join again because of it. */
+    /** Restores a persisted group. The members' timeouts restart, and no member has to rejoin. */
     public static ClassicGroup restore(
-            GroupSnapshot kept, ClassicGroupSettings settings, RandomSource random, long nowNanos) {
-        ClassicGroup group = new ClassicGroup(kept, settings, random);
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
-        group.state.members().all().forEach(member -> member.renewSession(turn));
-        group.rebalance.resume(turn);
-        group.end(turn);
+            GroupSnapshot persisted, ClassicGroupSettings settings, RandomSource random, long nowNanos) {
+        ClassicGroup group = new ClassicGroup(persisted, settings, random);
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        group.state.members().all().forEach(member -> member.renewSession(effects));
+        group.rebalance.resume(effects);
+        group.end(effects);
         return group;
     }
 
-    public Effects join(JoinCommand command, long nowNanos, Consumer<JoinResult> answer) {
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
-        joining.join(turn, command, answer);
-        return end(turn);
+    public Effects join(JoinCommand command, long nowNanos, Consumer<JoinResult> callback) {
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        joining.join(effects, command, callback);
+        return end(effects);
     }
 
-    public Effects sync(SyncCommand command, long nowNanos, Consumer<SyncResult> answer) {
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
-        syncing.sync(turn, command, answer);
-        return end(turn);
+    public Effects sync(SyncCommand command, long nowNanos, Consumer<SyncResult> callback) {
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        syncing.sync(effects, command, callback);
+        return end(effects);
     }
 
-    /** Never waits; its answer tells nothing that has to be kept first. */
-    public Effects heartbeat(MemberClaim claim, long nowNanos, Consumer<ErrorCode> answer) {
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
+    /** Handles a heartbeat. The response is immediate and depends on no unpersisted state. */
+    public Effects heartbeat(MemberClaim claim, long nowNanos, Consumer<ErrorCode> callback) {
+        Effects.Builder effects = new Effects.Builder(nowNanos);
         ErrorCode error = state.phase() == ClassicGroupState.DEAD
                 ? ErrorCode.COORDINATOR_NOT_AVAILABLE
                 : state.validateMember(claim);
         if (error == ErrorCode.NONE) {
-            renewSession(turn, claim);
+            renewSession(effects, claim);
             if (state.phase() == ClassicGroupState.PREPARING_REBALANCE) {
                 error = ErrorCode.REBALANCE_IN_PROGRESS;
             }
         }
-        turn.respond(new SimpleResponse<>(answer, error, true, refusal -> refusal));
-        return end(turn);
+        effects.respond(new SimpleResponse<>(callback, error, true, rejection -> rejection));
+        return end(effects);
     }
 
-    public Effects leave(List<LeavingMember> members, long nowNanos, Consumer<LeaveResult> answer) {
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
-        leaving.leave(turn, members, answer);
-        return end(turn);
+    public Effects leave(List<LeavingMember> members, long nowNanos, Consumer<LeaveResult> callback) {
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        leaving.leave(effects, members, callback);
+        return end(effects);
     }
 
-    /** Does what is due. Harmless if nothing is. */
+    /** Handles the timeouts that have expired, if any. */
     public Effects onTimer(long nowNanos) {
         if (nowNanos < nextDueNanos) {
             return Effects.NONE;
         }
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
-        leaving.expire(turn);
-        rebalance.onTimer(turn);
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        leaving.expire(effects);
+        rebalance.onTimer(effects);
         nextDueNanos = firstDueNanos();
-        return end(turn);
+        return end(effects);
     }
 
-    /** When the first thing is due, as long as the group lives. */
+    /** Computes the earliest deadline of a group that is not dead. */
     long firstDueNanos() {
         long members = Math.min(state.pending().nextDueNanos(), state.members().nextDueNanos());
         return Math.min(rebalance.nextDueNanos(), members);
     }
 
-    private Effects end(EffectsBuilder turn) {
-        nextDueNanos = Math.min(nextDueNanos, turn.earliestDueNanos());
-        return turn.build();
+    private Effects end(Effects.Builder effects) {
+        nextDueNanos = Math.min(nextDueNanos, effects.earliestDueNanos());
+        return effects.build();
     }
 
-    /** When to call {@link #onTimer}, or {@link Long#MAX_VALUE}. Only an event moves it to an earlier time. */
+    /** Returns when to call {@link #onTimer}, or {@link Long#MAX_VALUE}. Only an event can make it earlier. */
     public long nextDueNanos() {
         return nextDueNanos;
     }
 
     /**
-     * NONE if such a client may commit offsets; the member then shows that it lives. Who is no member may commit only if the
-     * group has none.
+     * Returns NONE if the client may commit offsets, and then renews the member's session. A non-member may commit only
+     * to an empty group.
      */
     public ErrorCode checkCommit(MemberClaim claim, long nowNanos) {
         if (state.phase() == ClassicGroupState.DEAD) {
@@ -132,20 +132,20 @@ public final class ClassicGroup {
         if (state.phase() == ClassicGroupState.COMPLETING_REBALANCE) {
             return ErrorCode.REBALANCE_IN_PROGRESS;
         }
-        EffectsBuilder turn = new EffectsBuilder(nowNanos);
-        renewSession(turn, claim);
-        end(turn);
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        renewSession(effects, claim);
+        end(effects);
         return ErrorCode.NONE;
     }
 
-    private void renewSession(EffectsBuilder turn, MemberClaim claim) {
+    private void renewSession(Effects.Builder effects, MemberClaim claim) {
         ClassicMember member = state.members().get(claim.memberId());
         if (member != null && !member.isNew()) {
-            member.renewSession(turn);
+            member.renewSession(effects);
         }
     }
 
-    /** NONE if offsets may be deleted, but for those of topics that {@link #isSubscribedTo} names. */
+    /** Returns NONE if offsets may be deleted, except those of topics for which {@link #isSubscribedTo} is true. */
     public ErrorCode checkOffsetDelete() {
         return switch (state.phase()) {
             case DEAD -> ErrorCode.GROUP_ID_NOT_FOUND;
@@ -155,31 +155,34 @@ public final class ClassicGroup {
         };
     }
 
-    /** Ends the group for ever and returns NONE, unless it has members: then NON_EMPTY_GROUP. */
+    /** Makes the group dead and returns NONE. Returns NON_EMPTY_GROUP if it has members. */
     public ErrorCode delete() {
         return switch (state.phase()) {
             case DEAD -> ErrorCode.GROUP_ID_NOT_FOUND;
             case EMPTY -> {
-                transitionToDead(new EffectsBuilder(0));
+                transitionToDead(new Effects.Builder(0));
                 yield ErrorCode.NONE;
             }
             case PREPARING_REBALANCE, COMPLETING_REBALANCE, STABLE -> ErrorCode.NON_EMPTY_GROUP;
         };
     }
 
-    /** Ends the group here, because it is no longer this node's: whoever waits is told {@code error}. Nothing is to be kept. */
+    /**
+     * Unloads a group that this node no longer coordinates. Waiting requests fail with {@code error}. Nothing is
+     * persisted.
+     */
     public Effects unload(ErrorCode error) {
-        EffectsBuilder turn = new EffectsBuilder(0);
+        Effects.Builder effects = new Effects.Builder(0);
         for (ClassicMember member : state.members().all()) {
-            state.members().completeJoin(turn, member, JoinResult.failure(error, member.id()));
-            member.completeSync(turn, SyncResult.failure(error));
+            state.members().completeJoin(effects, member, JoinResult.failure(error, member.id()));
+            member.completeSync(effects, SyncResult.failure(error));
         }
-        transitionToDead(turn);
-        return new Effects(false, turn.build().responses());
+        transitionToDead(effects);
+        return new Effects(false, effects.build().responses());
     }
 
-    private void transitionToDead(EffectsBuilder turn) {
-        state.transitionTo(turn, ClassicGroupState.DEAD);
+    private void transitionToDead(Effects.Builder effects) {
+        state.transitionTo(effects, ClassicGroupState.DEAD);
         nextDueNanos = Long.MAX_VALUE;
     }
 
@@ -200,27 +203,27 @@ public final class ClassicGroup {
         return state.protocolType();
     }
 
-    /** The group as it is now. */
+    /** Returns the current state, which may not be persisted yet. */
     public GroupSnapshot snapshot() {
         return state.snapshot();
     }
 
-    /** How many members it has. */
+    /** Returns the number of members. */
     public int size() {
         return state.members().size();
     }
 
-    /** How many things have to be written to keep it: members, and their protocols. */
+    /** Returns the number of members and member protocols that a write of this group contains. */
     public int rows() {
         return state.members().size() + state.members().protocols();
     }
 
-    /** Roughly how many bytes have to be written to keep it. */
+    /** Estimates the size of a write of this group. */
     public long bytes() {
         return state.members().bytes() + state.members().assignedBytes();
     }
 
-    /** Whether members consume the topic; true if they are consumers of something that cannot be told. */
+    /** Whether a member subscribes to the topic. Also true for consumers whose subscriptions cannot be parsed. */
     public boolean isSubscribedTo(String topic) {
         Set<String> topics = state.subscribedTopics();
         return topics == null ? usesConsumerProtocol() : topics.contains(topic);

@@ -1,6 +1,6 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.JoinProtocol;
@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a group is at this moment, with the questions that every request asks of it. {@link Rebalance} leads it on. */
+/**
+ * The members, state and generation of a classic group, with the checks that requests share. {@link Rebalance} drives
+ * its state transitions.
+ */
 final class ClassicGroupMetadata {
 
     /**
-     * What the members of a group may cost, see {@link ClassicMember#bytes()}: it is written as one, and a group that takes the store
-     * too long would keep its coordinator from all else.
+     * The limit on the sum of {@link ClassicMember#bytes()}. A group is written in one statement, and a slow statement
+     * delays the other groups of its shard.
      */
     static final long BYTES_MAX = 16L << 20;
 
-    /** The most that may be assigned to them; it comes in one request. */
+    /** The limit on the total size of the assignments, which arrive in one request. */
     static final long ASSIGNED_BYTES_MAX = 4L << 20;
 
     private final String groupId;
@@ -31,18 +34,21 @@ final class ClassicGroupMetadata {
     private @Nullable String protocol;
     private @Nullable String leader;
     private @Nullable Set<String> subscribedTopics;
-    /** Of this generation, once somebody was told; one list for all answers, of which many may wait for the store. */
+    /**
+     * The member list of this generation, built on first use. The responses share it, because many of them may wait for
+     * the store.
+     */
     private @Nullable List<JoinResult.JoinedMember> joinedMembers;
 
-    ClassicGroupMetadata(GroupSnapshot kept) {
-        groupId = kept.groupId();
-        phase = kept.phase();
-        generation = kept.generation();
-        protocolType = kept.protocolType();
-        protocol = kept.protocol();
-        leader = kept.leader();
-        subscribedTopics = kept.subscribedTopics();
-        kept.members().forEach(member -> members.add(new ClassicMember(member)));
+    ClassicGroupMetadata(GroupSnapshot persisted) {
+        groupId = persisted.groupId();
+        phase = persisted.phase();
+        generation = persisted.generation();
+        protocolType = persisted.protocolType();
+        protocol = persisted.protocol();
+        leader = persisted.leader();
+        subscribedTopics = persisted.subscribedTopics();
+        persisted.members().forEach(member -> members.add(new ClassicMember(member)));
     }
 
     GroupSnapshot snapshot() {
@@ -67,10 +73,10 @@ final class ClassicGroupMetadata {
         return phase;
     }
 
-    /** Every phase must be kept before anybody hears of it. */
-    void transitionTo(EffectsBuilder turn, ClassicGroupState next) {
+    /** Changes the state. Each state is persisted before a client sees it. */
+    void transitionTo(Effects.Builder effects, ClassicGroupState next) {
         phase = next;
-        turn.requireWrite();
+        effects.requireWrite();
     }
 
     int generation() {
@@ -101,7 +107,7 @@ final class ClassicGroupMetadata {
         return member.id().equals(leader);
     }
 
-    /** Whether a member of this kind fits in with the others. */
+    /** Whether a member with this protocol type and these protocols is compatible with the other members. */
     boolean supportsProtocols(String type, List<JoinProtocol> protocols) {
         if (phase == ClassicGroupState.EMPTY) {
             return !type.isEmpty() && !protocols.isEmpty();
@@ -109,7 +115,7 @@ final class ClassicGroupMetadata {
         return type.equals(protocolType) && protocols.stream().anyMatch(own -> members.allSupport(own.name()));
     }
 
-    /** NONE if there is such a member; FENCED_INSTANCE_ID if its instance id belongs to another one by now. */
+    /** Returns NONE for a known member, and FENCED_INSTANCE_ID if another member now has its instance id. */
     ErrorCode validateMember(String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             ClassicMember current = members.byInstanceId(instanceId);
@@ -123,7 +129,7 @@ final class ClassicGroupMetadata {
         return members.get(memberId) == null ? ErrorCode.UNKNOWN_MEMBER_ID : ErrorCode.NONE;
     }
 
-    /** As {@link #validateMember(String, String)}; ILLEGAL_GENERATION for a member that is not where the group is. */
+    /** Like {@link #validateMember(String, String)}, and returns ILLEGAL_GENERATION if the generation differs. */
     ErrorCode validateMember(MemberClaim claim) {
         ErrorCode error = validateMember(claim.memberId(), claim.instanceId());
         return error == ErrorCode.NONE && claim.generation() != generation ? ErrorCode.ILLEGAL_GENERATION : error;
@@ -139,25 +145,25 @@ final class ClassicGroupMetadata {
         members.add(member);
     }
 
-    void remove(EffectsBuilder turn, ClassicMember member) {
+    void remove(Effects.Builder effects, ClassicMember member) {
         members.remove(member);
-        turn.requireWrite();
+        effects.requireWrite();
         if (isLeader(member)) {
             leader = members.all().stream().map(ClassicMember::id).findFirst().orElse(null);
         }
     }
 
-    void replace(EffectsBuilder turn, ClassicMember predecessor, ClassicMember successor) {
+    void replace(Effects.Builder effects, ClassicMember predecessor, ClassicMember successor) {
         boolean leads = isLeader(predecessor);
         members.replace(predecessor, successor);
         joinedMembers = null;
         if (leads) {
             leader = successor.id();
         }
-        turn.requireWrite();
+        effects.requireWrite();
     }
 
-    /** Sees to it that a member leads that is part of the next generation, if there is one. */
+    /** Elects a new leader among the joined members, unless the current leader has joined. */
     void maybeElectJoinedLeader() {
         ClassicMember current = leader == null ? null : members.get(leader);
         if (current == null || !current.isJoining()) {
@@ -180,7 +186,7 @@ final class ClassicGroupMetadata {
         subscribedTopics = SubscriptionParser.subscribedTopics(protocolType, protocol, members);
     }
 
-    /** What a member of this generation is told about it; the leader that is to assign also learns who belongs to it. */
+    /** Returns the JoinGroup result for a member of this generation. Only the leader receives the member list. */
     JoinResult joinResultFor(ClassicMember member) {
         boolean leads = isLeader(member);
         return new JoinResult(

@@ -3,18 +3,18 @@ package io.rowlock.broker.group.classic;
 import java.time.Duration;
 
 /**
- * What an operator decides about groups; Kafka's broker settings of the same names.
+ * The broker settings that apply to each classic group.
  *
- * @param initialRebalanceDelay {@code group.initial.rebalance.delay.ms}: how long the first rebalance of an empty group waits for
- *     more members
+ * @param initialRebalanceDelay {@code group.initial.rebalance.delay.ms}: how long the first rebalance of an empty group
+ *     waits for more members
  * @param sessionTimeoutMin {@code group.min.session.timeout.ms}
  * @param sessionTimeoutMax {@code group.max.session.timeout.ms}
- * @param sizeMax {@code group.max.size}: members
+ * @param sizeMax {@code group.max.size}: the maximum number of members
  */
 public record ClassicGroupSettings(
         Duration initialRebalanceDelay, Duration sessionTimeoutMin, Duration sessionTimeoutMax, int sizeMax) {
 
-    /** Whether a member may ask for such a session timeout. */
+    /** Whether a member's session timeout is within the limits. */
     public boolean allowsSessionTimeout(int timeoutMs) {
         return timeoutMs >= sessionTimeoutMin.toMillis() && timeoutMs <= sessionTimeoutMax.toMillis();
     }

@@ -1,7 +1,7 @@
 package io.rowlock.broker.group.classic;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.broker.group.store.MemberSnapshot;
@@ -12,28 +12,28 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One member: what it asked for, what it was given, whom it keeps waiting for an answer, and how long it may stay silent. */
+/** A member of a classic group, with its protocols, assignment, waiting requests and session deadline. */
 public final class ClassicMember {
 
     /**
-     * How long a member may wait for its first generation. It does not know its id yet or was never told that it is a member,
-     * so it cannot show that it lives; and a client that gave up may have come back as another member.
+     * How long a new member may wait for its first generation. It cannot send heartbeats yet, and its client may have
+     * given up and joined again as another member.
      */
     static final Duration FIRST_JOIN_TIMEOUT = Duration.ofMinutes(5);
 
-    /** How long an answer may be held back before the member it belongs to counts as silent all the same. */
+    /** How long a deferred response keeps its member's session from expiring. */
     static final Duration DEFERRAL_TIMEOUT = Duration.ofMinutes(5);
 
-    /** How many protocols a member may name: clients know a handful of assignors. */
+    /** The limit on a member's protocols. Real clients offer only a few assignors. */
     static final int PROTOCOLS_MAX = 100;
 
-    /** The most that a member may say about itself for all of its protocols, their names included. */
+    /** The limit on the total size of a member's protocol names and metadata. */
     static final int METADATA_BYTES_MAX = 1 << 20;
 
-    /** What a member costs the store, whatever it says, as so many bytes of what it says. */
+    /** The fixed cost of storing a member, in bytes of metadata. */
     static final int BYTES = 512;
 
-    /** What each of its protocols does. */
+    /** The fixed cost of storing each of its protocols. */
     static final int PROTOCOL_BYTES = 64;
 
     private static final long NEVER = Long.MIN_VALUE / 2;
@@ -66,15 +66,15 @@ public final class ClassicMember {
         this.protocols = command.protocols();
     }
 
-    ClassicMember(MemberSnapshot kept) {
-        this.id = kept.memberId();
-        this.instanceId = kept.instanceId();
-        this.clientId = kept.clientId();
-        this.clientHost = kept.clientHost();
-        this.sessionTimeoutMs = kept.sessionTimeoutMs();
-        this.rebalanceTimeoutMs = kept.rebalanceTimeoutMs();
-        this.protocols = kept.protocols();
-        this.assignment = kept.assignment();
+    ClassicMember(MemberSnapshot persisted) {
+        this.id = persisted.memberId();
+        this.instanceId = persisted.instanceId();
+        this.clientId = persisted.clientId();
+        this.clientHost = persisted.clientHost();
+        this.sessionTimeoutMs = persisted.sessionTimeoutMs();
+        this.rebalanceTimeoutMs = persisted.rebalanceTimeoutMs();
+        this.protocols = persisted.protocols();
+        this.assignment = persisted.assignment();
     }
 
     MemberSnapshot snapshot() {
@@ -95,7 +95,7 @@ public final class ClassicMember {
         return protocols;
     }
 
-    /** Roughly what it costs to keep it, but for its assignment. */
+    /** Estimates the stored size, without the assignment. */
     long bytes() {
         return bytes(protocols);
     }
@@ -104,17 +104,17 @@ public final class ClassicMember {
         return BYTES + (long) PROTOCOL_BYTES * protocols.size() + metadataBytes(protocols);
     }
 
-    /** Whether a member may say so much about itself. */
+    /** Whether the number and size of the protocols are within the limits. */
     static boolean isMetadataWithinLimit(List<JoinProtocol> protocols) {
         return protocols.size() <= PROTOCOLS_MAX && metadataBytes(protocols) <= METADATA_BYTES_MAX;
     }
 
     private static long metadataBytes(List<JoinProtocol> protocols) {
-        long said = 0;
+        long total = 0;
         for (JoinProtocol protocol : protocols) {
-            said += protocol.name().length() + (long) protocol.metadata().length();
+            total += protocol.name().length() + (long) protocol.metadata().length();
         }
-        return said;
+        return total;
     }
 
     int rebalanceTimeoutMs() {
@@ -129,7 +129,7 @@ public final class ClassicMember {
         assignment = share;
     }
 
-    /** What it said about itself for this assignor, which it supports. */
+    /** Returns the member's metadata for a protocol that it supports. */
     Bytes metadata(String protocol) {
         for (JoinProtocol own : protocols) {
             if (own.name().equals(protocol)) {
@@ -139,7 +139,7 @@ public final class ClassicMember {
         throw new IllegalStateException("Member " + id + " does not support " + protocol);
     }
 
-    /** The first of its protocols that is a candidate. */
+    /** Returns the member's most preferred protocol among the candidates. */
     String vote(Set<String> candidates) {
         for (JoinProtocol own : protocols) {
             if (candidates.contains(own.name())) {
@@ -149,14 +149,14 @@ public final class ClassicMember {
         throw new IllegalStateException("Member " + id + " supports none of " + candidates);
     }
 
-    /** Takes over what the member says now. {@link ClassicMembers} counts protocols, so it alone calls this. */
+    /** Applies a rejoin. Only {@link ClassicMembers} calls this, because it counts the protocols. */
     void update(JoinCommand command) {
         sessionTimeoutMs = command.sessionTimeoutMs();
         rebalanceTimeoutMs = command.rebalanceTimeoutMs();
         protocols = command.protocols();
     }
 
-    /** Takes the place of the member that had this instance id before. */
+    /** Inherits the state of the previous member with this instance id. */
     void inheritFrom(ClassicMember predecessor) {
         assignment = predecessor.assignment;
         isSyncPending = predecessor.isSyncPending;
@@ -170,51 +170,59 @@ public final class ClassicMember {
         return syncCallback != null;
     }
 
-    /** Whoever waited before for the same is told to try again. {@link ClassicMembers} counts who waits, so it alone calls this. */
-    void waitForJoin(EffectsBuilder turn, Consumer<JoinResult> waiter) {
+    /**
+     * Parks a JoinGroup request, and fails an older one with a retriable error. Only {@link ClassicMembers} calls this,
+     * because it counts the joining members.
+     */
+    void waitForJoin(Effects.Builder effects, Consumer<JoinResult> callback) {
         Consumer<JoinResult> older = joinCallback;
-        joinCallback = waiter;
+        joinCallback = callback;
         if (older != null) {
-            turn.respond(SimpleResponse.join(older, JoinResult.failure(ErrorCode.REBALANCE_IN_PROGRESS, id)));
+            effects.respond(SimpleResponse.join(older, JoinResult.failure(ErrorCode.REBALANCE_IN_PROGRESS, id)));
         }
     }
 
-    /** Answers a join that waits, if there is one. {@link ClassicMembers} counts who waits, so it alone calls this. */
-    void completeJoin(EffectsBuilder turn, JoinResult answer) {
-        Consumer<JoinResult> waiter = joinCallback;
-        if (waiter != null) {
+    /**
+     * Completes the waiting JoinGroup request, if any. Only {@link ClassicMembers} calls this, because it counts the
+     * joining members.
+     */
+    void completeJoin(Effects.Builder effects, JoinResult result) {
+        Consumer<JoinResult> callback = joinCallback;
+        if (callback != null) {
             joinCallback = null;
-            respond(turn, SimpleResponse.join(waiter, answer));
+            respond(effects, SimpleResponse.join(callback, result));
         }
     }
 
-    /** Whoever waited before for the same is told to join again. */
-    void waitForSync(EffectsBuilder turn, Consumer<SyncResult> waiter) {
-        completeSync(turn, SyncResult.failure(ErrorCode.REBALANCE_IN_PROGRESS));
-        syncCallback = waiter;
+    /** Parks a SyncGroup request, and fails an older one with REBALANCE_IN_PROGRESS. */
+    void waitForSync(Effects.Builder effects, Consumer<SyncResult> callback) {
+        completeSync(effects, SyncResult.failure(ErrorCode.REBALANCE_IN_PROGRESS));
+        syncCallback = callback;
     }
 
-    /** Answers a sync that waits, if there is one. */
-    void completeSync(EffectsBuilder turn, SyncResult answer) {
-        Consumer<SyncResult> waiter = syncCallback;
-        if (waiter != null) {
+    /** Completes the waiting SyncGroup request, if any. */
+    void completeSync(Effects.Builder effects, SyncResult result) {
+        Consumer<SyncResult> callback = syncCallback;
+        if (callback != null) {
             syncCallback = null;
-            respond(turn, SimpleResponse.sync(waiter, answer));
+            respond(effects, SimpleResponse.sync(callback, result));
         }
     }
 
-    /** Has the member told something at last; until it is, it cannot be expected to act. */
-    void respond(EffectsBuilder turn, DeferredResponse answer) {
+    /**
+     * Adds a response for this member. Its timeouts restart when the response is sent, because it cannot act earlier.
+     */
+    void respond(Effects.Builder effects, DeferredResponse response) {
         if (deferredResponses++ == 0) {
-            deferredSinceNanos = turn.nowNanos();
+            deferredSinceNanos = effects.nowNanos();
         }
-        turn.respond(new DeferredResponse() {
+        effects.respond(new DeferredResponse() {
             @Override
             public void send(long nowNanos) {
                 deferredResponses--;
                 lastResponseNanos = nowNanos;
                 renewSession(nowNanos, Duration.ofMillis(sessionTimeoutMs));
-                answer.send(nowNanos);
+                response.send(nowNanos);
             }
 
             @Override
@@ -225,19 +233,19 @@ public final class ClassicMember {
             @Override
             public void fail(ErrorCode error) {
                 deferredResponses--;
-                answer.fail(error);
+                response.fail(error);
             }
         });
     }
 
-    /** Waits for its first generation from now on. */
-    void beginFirstJoin(EffectsBuilder turn) {
+    /** Starts the wait for the member's first generation. */
+    void beginFirstJoin(Effects.Builder effects) {
         isNew = true;
-        renewSession(turn.nowNanos(), FIRST_JOIN_TIMEOUT);
-        turn.addDeadline(sessionDeadlineNanos);
+        renewSession(effects.nowNanos(), FIRST_JOIN_TIMEOUT);
+        effects.addDeadline(sessionDeadlineNanos);
     }
 
-    /** Belongs to a generation now. */
+    /** Records that the member is part of the new generation. */
     void beginGeneration() {
         isNew = false;
         isSyncPending = true;
@@ -248,10 +256,10 @@ public final class ClassicMember {
         return isNew;
     }
 
-    /** Has shown that it lives. */
-    void renewSession(EffectsBuilder turn) {
-        renewSession(turn.nowNanos(), Duration.ofMillis(sessionTimeoutMs));
-        turn.addDeadline(sessionDeadlineNanos);
+    /** Restarts the session timeout. */
+    void renewSession(Effects.Builder effects) {
+        renewSession(effects.nowNanos(), Duration.ofMillis(sessionTimeoutMs));
+        effects.addDeadline(sessionDeadlineNanos);
     }
 
     private void renewSession(long nowNanos, Duration timeout) {
@@ -262,12 +270,12 @@ public final class ClassicMember {
         return sessionDeadlineNanos;
     }
 
-    /** Whether it need not show that it lives: a request of its own waits, or it has not been told yet how things stand. */
+    /** Whether the session cannot expire now, because a request of the member is parked or its response is deferred. */
     boolean isExemptFromExpiry(long nowNanos) {
         return !isNew && (isJoining() || isSyncing() || hasDeferredResponse(nowNanos));
     }
 
-    /** Until when it may take to act on what it was told last. */
+    /** Returns the deadline for the member to act on its latest response. */
     long rebalanceDeadlineNanos(long nowNanos) {
         long knows = hasDeferredResponse(nowNanos) ? nowNanos : lastResponseNanos;
         return knows + Duration.ofMillis(rebalanceTimeoutMs).toNanos();
@@ -277,7 +285,7 @@ public final class ClassicMember {
         return deferredResponses > 0 && nowNanos - deferredSinceNanos < DEFERRAL_TIMEOUT.toNanos();
     }
 
-    /** Whether it has yet to ask for its assignment in this generation. */
+    /** Whether the member has yet to send SyncGroup in this generation. */
     boolean isSyncPending() {
         return isSyncPending;
     }

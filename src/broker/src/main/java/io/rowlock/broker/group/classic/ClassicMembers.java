@@ -1,6 +1,6 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A group's members, in the order in which they came, and what they have in common. */
+/** A group's members in join order, with running totals and their common protocols. */
 final class ClassicMembers {
 
     private final Map<String, ClassicMember> byId = new LinkedHashMap<>();
     private final Map<String, ClassicMember> byInstance = new HashMap<>();
-    /** How many members support a protocol; none is not listed. */
+    /** The number of members that support each protocol. Never contains 0. */
     private final Map<String, Integer> supporters = new HashMap<>();
 
     private long bytes;
@@ -65,7 +65,7 @@ final class ClassicMembers {
         count(member, -1);
     }
 
-    /** In its predecessor's place, so that nothing changes that depends on the order. */
+    /** Replaces a member in its position, so that nothing that depends on the order changes. */
     void replace(ClassicMember predecessor, ClassicMember successor) {
         List<ClassicMember> all = new ArrayList<>(byId.values());
         all.replaceAll(member -> member == predecessor ? successor : member);
@@ -81,17 +81,17 @@ final class ClassicMembers {
         count(member, 1);
     }
 
-    /** Roughly what it costs to keep all of them, but for what they are assigned. */
+    /** Estimates the stored size of all members, without their assignments. */
     long bytes() {
         return bytes;
     }
 
-    /** How many protocols they name, each counted as often as it is named. */
+    /** Returns the sum of the members' protocol counts. */
     int protocols() {
         return protocols;
     }
 
-    /** How much is assigned to all of them. */
+    /** Returns the total size of the assignments. */
     long assignedBytes() {
         long assigned = 0;
         for (ClassicMember member : byId.values()) {
@@ -115,7 +115,9 @@ final class ClassicMembers {
         return supporters.getOrDefault(protocol, 0) == byId.size();
     }
 
-    /** The protocol that most members like best among those that all support; on a tie the one that was voted for first. */
+    /**
+     * Selects the protocol that most members prefer among those that all support. The first one voted for wins a tie.
+     */
     String selectProtocol() {
         Set<String> candidates = new LinkedHashSet<>();
         supporters.keySet().stream().filter(this::allSupport).forEach(candidates::add);
@@ -132,7 +134,7 @@ final class ClassicMembers {
         return chosen;
     }
 
-    /** How many wait for the next generation. */
+    /** Returns the number of members with a waiting JoinGroup request. */
     int joining() {
         return joining;
     }
@@ -141,21 +143,21 @@ final class ClassicMembers {
         return joining == byId.size();
     }
 
-    void waitForJoin(EffectsBuilder turn, ClassicMember member, Consumer<JoinResult> waiter) {
+    void waitForJoin(Effects.Builder effects, ClassicMember member, Consumer<JoinResult> callback) {
         if (!member.isJoining()) {
             joining++;
         }
-        member.waitForJoin(turn, waiter);
+        member.waitForJoin(effects, callback);
     }
 
-    void completeJoin(EffectsBuilder turn, ClassicMember member, JoinResult answer) {
+    void completeJoin(Effects.Builder effects, ClassicMember member, JoinResult result) {
         if (member.isJoining()) {
             joining--;
-            member.completeJoin(turn, answer);
+            member.completeJoin(effects, result);
         }
     }
 
-    /** The longest that any of them may take to join again. */
+    /** Returns the longest rebalance timeout of any member. */
     int rebalanceTimeoutMs() {
         int longest = 0;
         for (ClassicMember member : byId.values()) {

@@ -3,8 +3,8 @@ package io.rowlock.broker.group.classic;
 import java.time.Duration;
 
 /**
- * The wait of a group that was empty: for as long as members keep coming within a delay it waits for another one, but no
- * longer than the first of them gave it.
+ * The delay of an empty group's first rebalance. It is extended while new members arrive, up to the first member's
+ * rebalance timeout.
  */
 final class InitialRebalanceDelay {
 
@@ -21,7 +21,7 @@ final class InitialRebalanceDelay {
         memberAdded = true;
     }
 
-    /** When it is over; unless somebody came meanwhile, {@code nowNanos}. */
+    /** Returns the new end of the delay, or {@code nowNanos} if no member was added since the last call. */
     long endNanos(long nowNanos) {
         if (!memberAdded) {
             return nowNanos;

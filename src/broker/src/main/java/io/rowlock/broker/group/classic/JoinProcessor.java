@@ -1,7 +1,6 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.EffectsBuilder;
-import io.rowlock.broker.group.queue.OperationQueue;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
@@ -9,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a request to join means to a group: whether it brings a member, brings one back, or is turned away. */
+/** Handles JoinGroup for one group: adds a member, rejoins or replaces one, or rejects the request. */
 final class JoinProcessor {
 
     private final ClassicGroupMetadata state;
@@ -26,27 +25,27 @@ final class JoinProcessor {
         this.random = random;
     }
 
-    void join(EffectsBuilder turn, JoinCommand command, Consumer<JoinResult> waiter) {
+    void join(Effects.Builder effects, JoinCommand command, Consumer<JoinResult> callback) {
         if (!settings.allowsSessionTimeout(command.sessionTimeoutMs())) {
-            reject(turn, waiter, ErrorCode.INVALID_SESSION_TIMEOUT, command.memberId());
+            reject(effects, callback, ErrorCode.INVALID_SESSION_TIMEOUT, command.memberId());
             return;
         }
         if (!hasRoomFor(command)) {
-            evict(turn, command);
-            reject(turn, waiter, ErrorCode.GROUP_MAX_SIZE_REACHED, "");
+            evict(effects, command);
+            reject(effects, callback, ErrorCode.GROUP_MAX_SIZE_REACHED, "");
             return;
         }
         ErrorCode error = check(command);
         if (error != ErrorCode.NONE) {
-            reject(turn, waiter, error, command.memberId());
+            reject(effects, callback, error, command.memberId());
         } else if (command.memberId().isEmpty()) {
-            joinUnknown(turn, command, waiter);
+            joinUnknown(effects, command, callback);
         } else {
             ClassicMember member = members.get(command.memberId());
             if (member == null) {
-                add(turn, command.memberId(), command, waiter);
+                add(effects, command.memberId(), command, callback);
             } else {
-                rejoin(turn, member, command, waiter);
+                rejoin(effects, member, command, callback);
             }
         }
     }
@@ -55,8 +54,7 @@ final class JoinProcessor {
         if (state.phase() == ClassicGroupState.DEAD) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }
-        // Of a member that says too much, too: every version of every client knows this error here, and does not ask
-        // again.
+        // Also returned for oversized member metadata: all clients know this error here and do not retry.
         if (!ClassicMember.isMetadataWithinLimit(command.protocols())
                 || !state.supportsProtocols(command.protocolType(), command.protocols())) {
             return ErrorCode.INCONSISTENT_GROUP_PROTOCOL;
@@ -76,14 +74,14 @@ final class JoinProcessor {
         return others + ClassicMember.bytes(command.protocols()) <= ClassicGroupMetadata.BYTES_MAX;
     }
 
-    /** Whether it comes back with the id it was given; only dynamic members are invited. */
+    /** Whether the client returns with the member id that it was given. Only dynamic members can be pending. */
     private boolean isPendingMember(JoinCommand command) {
         return command.instanceId() == null && state.pending().contains(command.memberId());
     }
 
     /**
-     * Whether the group is small enough. While members are joining those count that have, not those that were: so a group that
-     * has become too large keeps whoever comes first.
+     * Whether {@code group.max.size} admits the member. During a rebalance only the members that have rejoined count,
+     * so an oversized group retains the first to arrive.
      */
     private boolean hasRoomFor(JoinCommand command) {
         ClassicMember present = existingMember(command);
@@ -101,35 +99,38 @@ final class JoinProcessor {
                 : members.get(command.memberId());
     }
 
-    private void evict(EffectsBuilder turn, JoinCommand command) {
+    private void evict(Effects.Builder effects, JoinCommand command) {
         ClassicMember member = members.get(command.memberId());
         if (member != null) {
-            state.remove(turn, member);
+            state.remove(effects, member);
         }
         state.pending().remove(command.memberId());
-        rebalance.completeIfAllJoined(turn);
+        rebalance.completeIfAllJoined(effects);
     }
 
-    private void joinUnknown(EffectsBuilder turn, JoinCommand command, Consumer<JoinResult> waiter) {
+    private void joinUnknown(Effects.Builder effects, JoinCommand command, Consumer<JoinResult> callback) {
         ClassicMember predecessor = members.byInstanceId(command.instanceId());
         if (predecessor != null) {
-            replaceStaticMember(turn, predecessor, command, waiter);
+            replaceStaticMember(effects, predecessor, command, callback);
         } else if (command.instanceId() == null && command.knownMemberIdRequired()) {
-            addPendingMember(turn, command, waiter);
+            addPendingMember(effects, command, callback);
         } else {
-            add(turn, newMemberId(command), command, waiter);
+            add(effects, newMemberId(command), command, callback);
         }
     }
 
-    /** Those who were invited before may all come; if they do not, there is room again soon. */
-    private void addPendingMember(EffectsBuilder turn, JoinCommand command, Consumer<JoinResult> waiter) {
-        int invited = state.pending().size();
+    /**
+     * Assigns a member id. Pending members count towards the size limit until they join or expire, so the error is
+     * retriable.
+     */
+    private void addPendingMember(Effects.Builder effects, JoinCommand command, Consumer<JoinResult> callback) {
+        int pending = state.pending().size();
         int members =
                 state.phase() == ClassicGroupState.PREPARING_REBALANCE ? this.members.joining() : this.members.size();
-        if (invited >= PendingMembers.SIZE_MAX || (long) members + invited >= settings.sizeMax()) {
-            reject(turn, waiter, OperationQueue.TRY_AGAIN, "");
+        if (pending >= PendingMembers.SIZE_MAX || (long) members + pending >= settings.sizeMax()) {
+            reject(effects, callback, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "");
         } else {
-            state.pending().add(turn, newMemberId(command), command.sessionTimeoutMs(), waiter);
+            state.pending().add(effects, newMemberId(command), command.sessionTimeoutMs(), callback);
         }
     }
 
@@ -138,91 +139,94 @@ final class JoinProcessor {
         return name + "-" + random.uuid();
     }
 
-    private void add(EffectsBuilder turn, String memberId, JoinCommand command, Consumer<JoinResult> waiter) {
+    private void add(Effects.Builder effects, String memberId, JoinCommand command, Consumer<JoinResult> callback) {
         state.pending().remove(memberId);
         ClassicMember member = new ClassicMember(memberId, command);
         state.add(member, command.protocolType());
-        member.beginFirstJoin(turn);
-        members.waitForJoin(turn, member, waiter);
+        member.beginFirstJoin(effects);
+        members.waitForJoin(effects, member, callback);
         rebalance.onMemberAdded();
-        rebalance.beginOrComplete(turn, rebalanceReason("member " + memberId + " is new", command));
+        rebalance.beginOrComplete(effects, rebalanceReason("member " + memberId + " joined", command));
     }
 
-    private void rejoin(EffectsBuilder turn, ClassicMember member, JoinCommand command, Consumer<JoinResult> waiter) {
+    private void rejoin(
+            Effects.Builder effects, ClassicMember member, JoinCommand command, Consumer<JoinResult> callback) {
         boolean same = member.protocols().equals(command.protocols());
         boolean joinsAnew = switch (state.phase()) {
             case PREPARING_REBALANCE -> true;
-            // It may not have got the answer; if it is the leader, its share is yet to come.
+            // The member may have missed the response. If it is the leader, its assignment is still to come.
             case COMPLETING_REBALANCE -> !same;
-            // The leader asks for a rebalance in this way when what is to be assigned has changed.
+            // The leader rejoins to trigger a rebalance when the resources to assign have changed.
             case STABLE -> !same || state.isLeader(member);
-            case EMPTY, DEAD -> throw new IllegalStateException("There are no members in " + state.phase());
+            case EMPTY, DEAD ->
+                throw new IllegalStateException("A group cannot have members in state " + state.phase());
         };
         if (joinsAnew) {
             members.update(member, command);
             if (!member.isNew()) {
-                member.renewSession(turn);
+                member.renewSession(effects);
             }
-            members.waitForJoin(turn, member, waiter);
-            rebalance.beginOrComplete(turn, rebalanceReason("member " + member.id() + " joins again", command));
+            members.waitForJoin(effects, member, callback);
+            rebalance.beginOrComplete(effects, rebalanceReason("member " + member.id() + " rejoined", command));
         } else {
-            member.respond(turn, SimpleResponse.join(waiter, state.joinResultFor(member)));
+            member.respond(effects, SimpleResponse.join(callback, state.joinResultFor(member)));
         }
     }
 
     /**
-     * A static member has come back without its member id, after a restart: it gets a new id and whatever it had (KIP-345). As
-     * long as nothing else changes, nobody else has to notice.
+     * Replaces a static member that restarted and lost its member id (KIP-345). It gets a new id and inherits the
+     * assignment. A stable group does not rebalance unless the selected protocol changes.
      */
     private void replaceStaticMember(
-            EffectsBuilder turn, ClassicMember predecessor, JoinCommand command, Consumer<JoinResult> waiter) {
-        fence(turn, predecessor);
+            Effects.Builder effects, ClassicMember predecessor, JoinCommand command, Consumer<JoinResult> callback) {
+        fence(effects, predecessor);
         String leaderBefore = state.leader() == null ? "" : state.leader();
         ClassicMember successor = new ClassicMember(newMemberId(command), command);
         successor.inheritFrom(predecessor);
-        state.replace(turn, predecessor, successor);
-        successor.renewSession(turn);
+        state.replace(effects, predecessor, successor);
+        successor.renewSession(effects);
         if (state.phase() == ClassicGroupState.STABLE
                 && members.selectProtocol().equals(state.protocol())) {
             state.updateSubscribedTopics();
-            JoinResult answer = unchangedGeneration(successor, leaderBefore, command.canSkipAssignment());
-            successor.respond(turn, SimpleResponse.join(waiter, answer));
+            JoinResult result = unchangedGeneration(successor, leaderBefore, command.canSkipAssignment());
+            successor.respond(effects, SimpleResponse.join(callback, result));
         } else {
-            members.waitForJoin(turn, successor, waiter);
+            members.waitForJoin(effects, successor, callback);
             rebalance.beginOrComplete(
-                    turn,
+                    effects,
                     rebalanceReason("member " + predecessor.id() + " was replaced by " + successor.id(), command));
         }
     }
 
-    private void fence(EffectsBuilder turn, ClassicMember predecessor) {
-        members.completeJoin(turn, predecessor, JoinResult.failure(ErrorCode.FENCED_INSTANCE_ID, predecessor.id()));
-        predecessor.completeSync(turn, SyncResult.failure(ErrorCode.FENCED_INSTANCE_ID));
+    private void fence(Effects.Builder effects, ClassicMember predecessor) {
+        members.completeJoin(effects, predecessor, JoinResult.failure(ErrorCode.FENCED_INSTANCE_ID, predecessor.id()));
+        predecessor.completeSync(effects, SyncResult.failure(ErrorCode.FENCED_INSTANCE_ID));
     }
 
     /**
-     * The leader must not assign again. One that cannot be told so (before KIP-814) is kept from it by naming its former id as
-     * the leader's.
+     * Builds a result that keeps the leader from assigning again. A leader without KIP-814 sees its former id as the
+     * leader's, and so acts as a follower.
      */
     private JoinResult unchangedGeneration(ClassicMember successor, String leaderBefore, boolean canSkipAssignment) {
-        JoinResult answer = state.joinResultFor(successor);
+        JoinResult result = state.joinResultFor(successor);
         boolean leads = state.isLeader(successor);
         return new JoinResult(
-                answer.error(),
-                answer.memberId(),
-                answer.generation(),
-                answer.protocolType(),
-                answer.protocol(),
-                canSkipAssignment ? answer.leader() : leaderBefore,
+                result.error(),
+                result.memberId(),
+                result.generation(),
+                result.protocolType(),
+                result.protocol(),
+                canSkipAssignment ? result.leader() : leaderBefore,
                 canSkipAssignment && leads,
-                canSkipAssignment ? answer.members() : List.of());
+                canSkipAssignment ? result.members() : List.of());
     }
 
     private static String rebalanceReason(String what, JoinCommand command) {
         return command.reason() == null ? what : what + ": " + command.reason();
     }
 
-    private static void reject(EffectsBuilder turn, Consumer<JoinResult> waiter, ErrorCode error, String memberId) {
-        turn.respond(SimpleResponse.join(waiter, JoinResult.failure(error, memberId)));
+    private static void reject(
+            Effects.Builder effects, Consumer<JoinResult> callback, ErrorCode error, String memberId) {
+        effects.respond(SimpleResponse.join(callback, JoinResult.failure(error, memberId)));
     }
 }

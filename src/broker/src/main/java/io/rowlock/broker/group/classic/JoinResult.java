@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a {@link JoinCommand}.
+ * The result of a {@link JoinCommand}.
  *
- * @param memberId the id to go on with; with an error empty if the client should ask for a new one
- * @param generation that the member is in now; -1 with an error
+ * @param memberId the id to use from now on; empty with an error that requires a new id
+ * @param generation the member's generation; -1 with an error
  * @param protocolType null with an error
  * @param protocol the assignor chosen; null with an error
- * @param leader member id of the member that assigns; empty with an error
- * @param skipAssignment whether the leader must not assign, because the members keep what they have (KIP-814)
- * @param members all of this generation, for the leader; otherwise none
+ * @param leader member id of the group leader; empty with an error
+ * @param skipAssignment whether the leader must skip the assignment, because the current one stays valid (KIP-814)
+ * @param members the members of this generation for the leader; empty for the others
  */
 public record JoinResult(
         ErrorCode error,

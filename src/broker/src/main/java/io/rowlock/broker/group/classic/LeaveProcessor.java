@@ -1,6 +1,6 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes members out of a group: because they ask for it, because somebody else does, or because they have fallen silent. */
+/** Removes members from a group, on LeaveGroup or when their session expires. */
 final class LeaveProcessor {
 
     private static final System.Logger LOG = System.getLogger(LeaveProcessor.class.getName());
@@ -23,21 +23,21 @@ final class LeaveProcessor {
         this.rebalance = rebalance;
     }
 
-    void leave(EffectsBuilder turn, List<LeavingMember> leaving, Consumer<LeaveResult> waiter) {
+    void leave(Effects.Builder effects, List<LeavingMember> leaving, Consumer<LeaveResult> callback) {
         if (state.phase() == ClassicGroupState.DEAD) {
-            respond(turn, waiter, LeaveResult.failure(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+            respond(effects, callback, LeaveResult.failure(ErrorCode.COORDINATOR_NOT_AVAILABLE));
             return;
         }
         int before = members.size();
         List<LeaveResult.MemberResult> left = new ArrayList<>();
         for (LeavingMember one : leaving) {
-            left.add(new LeaveResult.MemberResult(one.memberId(), one.instanceId(), leave(turn, one)));
+            left.add(new LeaveResult.MemberResult(one.memberId(), one.instanceId(), leave(effects, one)));
         }
-        maybeRebalance(turn, before);
-        respond(turn, waiter, new LeaveResult(ErrorCode.NONE, left));
+        maybeRebalance(effects, before);
+        respond(effects, callback, new LeaveResult(ErrorCode.NONE, left));
     }
 
-    private ErrorCode leave(EffectsBuilder turn, LeavingMember leaving) {
+    private ErrorCode leave(Effects.Builder effects, LeavingMember leaving) {
         if (!leaving.memberId().isEmpty() && state.pending().remove(leaving.memberId())) {
             return ErrorCode.NONE;
         }
@@ -47,11 +47,11 @@ final class LeaveProcessor {
                     ? ErrorCode.UNKNOWN_MEMBER_ID
                     : state.validateMember(leaving.memberId(), leaving.instanceId());
         }
-        remove(turn, member, leaving.reason() == null ? "without a reason" : leaving.reason());
+        remove(effects, member, leaving.reason() == null ? "left without giving a reason" : leaving.reason());
         return ErrorCode.NONE;
     }
 
-    /** An operator names a static member by its instance id alone. */
+    /** Finds the member. An admin client identifies a static member by its instance id alone. */
     private @Nullable ClassicMember find(LeavingMember leaving) {
         if (leaving.memberId().isEmpty()) {
             return members.byInstanceId(leaving.instanceId());
@@ -61,40 +61,45 @@ final class LeaveProcessor {
                 : null;
     }
 
-    /** Removes whoever has been silent for too long. */
-    void expire(EffectsBuilder turn) {
+    /** Removes the members and pending members whose session has expired. */
+    void expire(Effects.Builder effects) {
         int before = members.size();
-        state.pending().expire(turn.nowNanos());
+        state.pending().expire(effects.nowNanos());
         for (ClassicMember member : List.copyOf(members.all())) {
-            if (member.sessionDeadlineNanos() <= turn.nowNanos()) {
-                if (member.isExemptFromExpiry(turn.nowNanos())) {
-                    member.renewSession(turn);
+            if (member.sessionDeadlineNanos() <= effects.nowNanos()) {
+                if (member.isExemptFromExpiry(effects.nowNanos())) {
+                    member.renewSession(effects);
                 } else {
-                    remove(turn, member, "silent for too long");
+                    remove(effects, member, "session timed out");
                 }
             }
         }
-        maybeRebalance(turn, before);
+        maybeRebalance(effects, before);
     }
 
-    private void remove(EffectsBuilder turn, ClassicMember member, String reason) {
-        LOG.log(System.Logger.Level.DEBUG, "Group {0} loses member {1}: {2}", state.groupId(), member.id(), reason);
-        members.completeJoin(turn, member, JoinResult.failure(ErrorCode.UNKNOWN_MEMBER_ID, ""));
-        member.completeSync(turn, SyncResult.failure(ErrorCode.UNKNOWN_MEMBER_ID));
-        state.remove(turn, member);
+    private void remove(Effects.Builder effects, ClassicMember member, String reason) {
+        LOG.log(
+                System.Logger.Level.DEBUG,
+                "Removing member {1} from group {0}: {2}",
+                state.groupId(),
+                member.id(),
+                reason);
+        members.completeJoin(effects, member, JoinResult.failure(ErrorCode.UNKNOWN_MEMBER_ID, ""));
+        member.completeSync(effects, SyncResult.failure(ErrorCode.UNKNOWN_MEMBER_ID));
+        state.remove(effects, member);
     }
 
-    /** Those who stay share anew; if they are about to, there may be nobody left to wait for. */
-    private void maybeRebalance(EffectsBuilder turn, int membersBefore) {
+    /** Starts a rebalance if members left, or completes the running one if all remaining members have joined. */
+    private void maybeRebalance(Effects.Builder effects, int membersBefore) {
         if (state.phase() == ClassicGroupState.PREPARING_REBALANCE) {
-            rebalance.completeIfAllJoined(turn);
+            rebalance.completeIfAllJoined(effects);
         } else if (members.size() < membersBefore) {
-            rebalance.begin(turn, "members left");
+            rebalance.begin(effects, "members left");
         }
     }
 
-    private static void respond(EffectsBuilder turn, Consumer<LeaveResult> waiter, LeaveResult answer) {
-        boolean turnedDown = answer.members().stream().noneMatch(left -> left.error() == ErrorCode.NONE);
-        turn.respond(new SimpleResponse<>(waiter, answer, turnedDown, LeaveResult::failure));
+    private static void respond(Effects.Builder effects, Consumer<LeaveResult> callback, LeaveResult result) {
+        boolean rejected = result.members().stream().noneMatch(left -> left.error() == ErrorCode.NONE);
+        effects.respond(new SimpleResponse<>(callback, result, rejected, LeaveResult::failure));
     }
 }

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a request to leave.
+ * The result of a LeaveGroup request.
  *
- * @param error of the request as a whole
- * @param members in the order of the request; none with an error of the whole
+ * @param error the top-level error
+ * @param members in request order; empty with a top-level error
  */
 public record LeaveResult(ErrorCode error, List<MemberResult> members) {
 
-    /** What became of one of them; the ids are those of the request. */
+    /** The result for one member, with the ids from the request. */
     public record MemberResult(String memberId, @Nullable String instanceId, ErrorCode error) {}
 
     public static LeaveResult failure(ErrorCode error) {

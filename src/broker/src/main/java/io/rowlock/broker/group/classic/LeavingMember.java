@@ -3,11 +3,11 @@ package io.rowlock.broker.group.classic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that leaves or is made to leave (KIP-345).
+ * A member in a LeaveGroup request (KIP-345).
  *
  * @param memberId empty if the member is named by its instance id alone
  * @param instanceId of a static member, or null
- * @param reason in words, or null (KIP-800)
+ * @param reason why the member leaves, or null (KIP-800)
  */
 public record LeavingMember(
         String memberId,

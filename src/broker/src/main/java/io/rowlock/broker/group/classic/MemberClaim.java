@@ -3,10 +3,10 @@ package io.rowlock.broker.group.classic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a request says it comes from.
+ * The member identity and generation that a request claims.
  *
- * @param memberId as the coordinator gave it; empty for a client that is no member
+ * @param memberId assigned by the coordinator; empty for a non-member
  * @param instanceId of a static member (KIP-345), or null
- * @param generation that the client believes to be in; negative for a client that is no member
+ * @param generation the client's generation; negative for a non-member
  */
 public record MemberClaim(String memberId, @Nullable String instanceId, int generation) {}

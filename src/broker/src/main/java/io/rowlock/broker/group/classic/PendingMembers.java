@@ -1,7 +1,7 @@
 package io.rowlock.broker.group.classic;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.Comparator;
@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Those who were given a member id and have yet to join with it (KIP-394), so that a client that gives up leaves no member
- * behind. Each has its session timeout for that.
+ * Clients that received a member id and have yet to join with it (KIP-394). Each has its session timeout to do so. A
+ * client that gives up thus leaves no member behind.
  */
 final class PendingMembers {
 
-    /** Of one group; they cost a client nothing but a request each. */
+    /** The limit for one group, because a client can create a pending member with a single request. */
     static final int SIZE_MAX = 10_000;
 
     private record PendingMember(String memberId, long endsNanos) {}
@@ -37,44 +37,44 @@ final class PendingMembers {
         return byId.containsKey(memberId);
     }
 
-    /** Tells a client its member id. Its time begins again when it is told. */
-    void add(EffectsBuilder turn, String memberId, int sessionTimeoutMs, Consumer<JoinResult> waiter) {
+    /** Adds a pending member and responds with its id. The timeout restarts when the response is sent. */
+    void add(Effects.Builder effects, String memberId, int sessionTimeoutMs, Consumer<JoinResult> callback) {
         long timeout = Duration.ofMillis(sessionTimeoutMs).toNanos();
-        put(memberId, turn.nowNanos() + timeout);
-        turn.addDeadline(turn.nowNanos() + timeout);
-        DeferredResponse answer =
-                SimpleResponse.join(waiter, JoinResult.failure(ErrorCode.MEMBER_ID_REQUIRED, memberId));
-        turn.respond(new DeferredResponse() {
+        put(memberId, effects.nowNanos() + timeout);
+        effects.addDeadline(effects.nowNanos() + timeout);
+        DeferredResponse response =
+                SimpleResponse.join(callback, JoinResult.failure(ErrorCode.MEMBER_ID_REQUIRED, memberId));
+        effects.respond(new DeferredResponse() {
             @Override
             public void send(long nowNanos) {
                 if (remove(memberId)) {
                     put(memberId, nowNanos + timeout);
                 }
-                answer.send(nowNanos);
+                response.send(nowNanos);
             }
 
             @Override
             public boolean isRejection() {
-                return answer.isRejection();
+                return response.isRejection();
             }
 
             @Override
             public void fail(ErrorCode error) {
-                answer.fail(error);
+                response.fail(error);
             }
         });
     }
 
     private void put(String memberId, long endsNanos) {
-        PendingMember invited = new PendingMember(memberId, endsNanos);
-        byId.put(memberId, invited);
-        byEnd.add(invited);
+        PendingMember member = new PendingMember(memberId, endsNanos);
+        byId.put(memberId, member);
+        byEnd.add(member);
     }
 
     /** Returns whether it was there. */
     boolean remove(String memberId) {
-        PendingMember invited = byId.remove(memberId);
-        return invited != null && byEnd.remove(invited);
+        PendingMember member = byId.remove(memberId);
+        return member != null && byEnd.remove(member);
     }
 
     void expire(long nowNanos) {
@@ -83,7 +83,7 @@ final class PendingMembers {
         }
     }
 
-    /** When the first one's time is up, or {@link Long#MAX_VALUE}. */
+    /** Returns the earliest deadline, or {@link Long#MAX_VALUE}. */
     long nextDueNanos() {
         return byEnd.isEmpty() ? Long.MAX_VALUE : byEnd.first().endsNanos();
     }

@@ -1,6 +1,6 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.protocol.ErrorCode;
@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from one generation to the next: members are asked to join again; when all have, or their time is up, a leader is
- * told who they are; when it has assigned, everybody is told its share.
+ * Moves a group from one generation to the next. The join phase ends when all members have rejoined or timed out, and
+ * the leader then receives the member list. The sync phase delivers the leader's assignment to each member.
  */
 final class Rebalance {
 
@@ -30,108 +30,108 @@ final class Rebalance {
         this.initialRebalanceDelay = initialRebalanceDelay;
     }
 
-    /** Goes on where the group was kept: whoever has yet to join or to sync gets the whole time for it. */
-    void resume(EffectsBuilder turn) {
+    /** Resumes a restored group. Members that have yet to join or sync get the full timeout. */
+    void resume(Effects.Builder effects) {
         switch (state.phase()) {
-            case PREPARING_REBALANCE -> awaitJoins(turn);
+            case PREPARING_REBALANCE -> awaitJoins(effects);
             case COMPLETING_REBALANCE -> {
                 members.all().forEach(member -> member.setSyncPending(true));
-                awaitSyncs(turn);
+                awaitSyncs(effects);
             }
             case EMPTY, STABLE, DEAD -> {}
         }
     }
 
-    /** A member came or changed: begins a rebalance, or ends the running one if it was the last to wait for. */
-    void beginOrComplete(EffectsBuilder turn, String reason) {
+    /** Starts a rebalance for a new or changed member, or completes the join phase if that member was the last. */
+    void beginOrComplete(Effects.Builder effects, String reason) {
         if (state.phase() == ClassicGroupState.PREPARING_REBALANCE) {
-            completeIfAllJoined(turn);
+            completeIfAllJoined(effects);
         } else {
-            begin(turn, reason);
+            begin(effects, reason);
         }
     }
 
-    /** Not to be called while one is running. */
-    void begin(EffectsBuilder turn, String reason) {
-        LOG.log(System.Logger.Level.DEBUG, "Group {0} rebalances: {1}", state.groupId(), reason);
+    /** Starts a rebalance. The group must not be in the join phase. */
+    void begin(Effects.Builder effects, String reason) {
+        LOG.log(System.Logger.Level.DEBUG, "Preparing to rebalance group {0}: {1}", state.groupId(), reason);
         if (state.phase() == ClassicGroupState.COMPLETING_REBALANCE) {
             members.all().forEach(member -> {
                 member.assign(Bytes.EMPTY);
-                member.completeSync(turn, SyncResult.failure(ErrorCode.REBALANCE_IN_PROGRESS));
+                member.completeSync(effects, SyncResult.failure(ErrorCode.REBALANCE_IN_PROGRESS));
             });
         }
         clearPendingSyncs();
         boolean initial = state.phase() == ClassicGroupState.EMPTY;
-        state.transitionTo(turn, ClassicGroupState.PREPARING_REBALANCE);
+        state.transitionTo(effects, ClassicGroupState.PREPARING_REBALANCE);
         if (initial) {
-            initialDelay = new InitialRebalanceDelay(turn.nowNanos(), initialRebalanceDelay, rebalanceTimeout());
-            setJoinDeadline(turn, turn.nowNanos() + initialRebalanceDelay.toNanos());
+            initialDelay = new InitialRebalanceDelay(effects.nowNanos(), initialRebalanceDelay, rebalanceTimeout());
+            setJoinDeadline(effects, effects.nowNanos() + initialRebalanceDelay.toNanos());
         } else if (allJoined()) {
-            complete(turn);
+            complete(effects);
         } else {
-            awaitJoins(turn);
+            awaitJoins(effects);
         }
     }
 
-    /** A member is new: the first rebalance of a group waits for more. */
+    /** Extends the initial rebalance delay, if it is running. */
     void onMemberAdded() {
         if (initialDelay != null) {
             initialDelay.memberAdded();
         }
     }
 
-    void completeIfAllJoined(EffectsBuilder turn) {
+    void completeIfAllJoined(Effects.Builder effects) {
         if (state.phase() == ClassicGroupState.PREPARING_REBALANCE && initialDelay == null && allJoined()) {
-            complete(turn);
+            complete(effects);
         }
     }
 
-    /** Those who were invited are waited for, but not if everybody else has gone. */
+    /** Whether the join phase can end. It waits for pending members, unless the group has no members. */
     private boolean allJoined() {
         return members.allJoining() && (members.isEmpty() || state.pending().isEmpty());
     }
 
-    /** The next generation: those who wait for it. Static members belong to it even if they are away (KIP-345). */
-    private void complete(EffectsBuilder turn) {
+    /** Starts the next generation with the members that have joined. Absent static members stay in it (KIP-345). */
+    private void complete(Effects.Builder effects) {
         joinDeadlineNanos = Long.MAX_VALUE;
         initialDelay = null;
         members.all().stream()
                 .filter(member -> !member.isJoining() && member.instanceId() == null)
                 .toList()
-                .forEach(absent -> state.remove(turn, absent));
+                .forEach(absent -> state.remove(effects, absent));
         if (members.joining() == 0 && !members.isEmpty()) {
-            // Nobody could assign. Whoever does not come back ends with its session.
-            awaitJoins(turn);
+            // No member could lead. Members that do not return expire with their sessions.
+            awaitJoins(effects);
             return;
         }
         state.maybeElectJoinedLeader();
         state.initNextGeneration();
         if (members.isEmpty()) {
-            state.transitionTo(turn, ClassicGroupState.EMPTY);
+            state.transitionTo(effects, ClassicGroupState.EMPTY);
             return;
         }
-        state.transitionTo(turn, ClassicGroupState.COMPLETING_REBALANCE);
+        state.transitionTo(effects, ClassicGroupState.COMPLETING_REBALANCE);
         for (ClassicMember member : members.all()) {
             member.beginGeneration();
-            member.renewSession(turn);
-            members.completeJoin(turn, member, state.joinResultFor(member));
+            member.renewSession(effects);
+            members.completeJoin(effects, member, state.joinResultFor(member));
         }
-        awaitSyncs(turn);
+        awaitSyncs(effects);
     }
 
-    /** The leader has assigned. A member that it left out gets nothing. */
-    void assign(EffectsBuilder turn, Map<String, Bytes> assignments) {
-        state.transitionTo(turn, ClassicGroupState.STABLE);
+    /** Applies the leader's assignment. A member that it omits gets an empty one. */
+    void assign(Effects.Builder effects, Map<String, Bytes> assignments) {
+        state.transitionTo(effects, ClassicGroupState.STABLE);
         for (ClassicMember member : members.all()) {
             member.assign(assignments.getOrDefault(member.id(), Bytes.EMPTY));
             if (member.isSyncing()) {
-                member.renewSession(turn);
-                member.completeSync(turn, state.syncResultFor(member));
+                member.renewSession(effects);
+                member.completeSync(effects, state.syncResultFor(member));
             }
         }
     }
 
-    /** A member has asked for its assignment. */
+    /** Records a member's SyncGroup request. */
     void onMemberSynced(ClassicMember member) {
         member.setSyncPending(false);
         if (members.all().stream().noneMatch(ClassicMember::isSyncPending)) {
@@ -139,21 +139,23 @@ final class Rebalance {
         }
     }
 
-    void onTimer(EffectsBuilder turn) {
-        if (joinDeadlineNanos <= turn.nowNanos()) {
-            onJoinTimeout(turn);
+    void onTimer(Effects.Builder effects) {
+        if (joinDeadlineNanos <= effects.nowNanos()) {
+            onJoinTimeout(effects);
         }
-        if (syncDeadlineNanos <= turn.nowNanos()) {
-            onSyncTimeout(turn);
+        if (syncDeadlineNanos <= effects.nowNanos()) {
+            onSyncTimeout(effects);
         }
     }
 
-    private void onJoinTimeout(EffectsBuilder turn) {
-        long end = initialDelay == null ? latestJoinDeadline(turn.nowNanos()) : initialDelay.endNanos(turn.nowNanos());
-        if (end > turn.nowNanos()) {
-            setJoinDeadline(turn, end);
+    private void onJoinTimeout(Effects.Builder effects) {
+        long end = initialDelay == null
+                ? latestJoinDeadline(effects.nowNanos())
+                : initialDelay.endNanos(effects.nowNanos());
+        if (end > effects.nowNanos()) {
+            setJoinDeadline(effects, end);
         } else {
-            complete(turn);
+            complete(effects);
         }
     }
 
@@ -165,39 +167,39 @@ final class Rebalance {
                 .orElse(nowNanos);
     }
 
-    private void onSyncTimeout(EffectsBuilder turn) {
+    private void onSyncTimeout(Effects.Builder effects) {
         syncDeadlineNanos = Long.MAX_VALUE;
         List<ClassicMember> owing =
                 members.all().stream().filter(ClassicMember::isSyncPending).toList();
         for (ClassicMember member : owing) {
-            long end = member.rebalanceDeadlineNanos(turn.nowNanos());
-            if (end > turn.nowNanos()) {
-                setSyncDeadline(turn, Math.min(syncDeadlineNanos, end));
+            long end = member.rebalanceDeadlineNanos(effects.nowNanos());
+            if (end > effects.nowNanos()) {
+                setSyncDeadline(effects, Math.min(syncDeadlineNanos, end));
             } else {
-                state.remove(turn, member);
+                state.remove(effects, member);
             }
         }
         if (owing.stream().anyMatch(member -> members.get(member.id()) == null)) {
-            begin(turn, "members did not ask for their assignments");
+            begin(effects, "members did not send SyncGroup in time");
         }
     }
 
-    private void awaitJoins(EffectsBuilder turn) {
-        setJoinDeadline(turn, turn.nowNanos() + rebalanceTimeout().toNanos());
+    private void awaitJoins(Effects.Builder effects) {
+        setJoinDeadline(effects, effects.nowNanos() + rebalanceTimeout().toNanos());
     }
 
-    private void setJoinDeadline(EffectsBuilder turn, long nanos) {
+    private void setJoinDeadline(Effects.Builder effects, long nanos) {
         joinDeadlineNanos = nanos;
-        turn.addDeadline(nanos);
+        effects.addDeadline(nanos);
     }
 
-    private void awaitSyncs(EffectsBuilder turn) {
-        setSyncDeadline(turn, turn.nowNanos() + rebalanceTimeout().toNanos());
+    private void awaitSyncs(Effects.Builder effects) {
+        setSyncDeadline(effects, effects.nowNanos() + rebalanceTimeout().toNanos());
     }
 
-    private void setSyncDeadline(EffectsBuilder turn, long nanos) {
+    private void setSyncDeadline(Effects.Builder effects, long nanos) {
         syncDeadlineNanos = nanos;
-        turn.addDeadline(nanos);
+        effects.addDeadline(nanos);
     }
 
     private void clearPendingSyncs() {

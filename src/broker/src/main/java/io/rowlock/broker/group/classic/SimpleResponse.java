@@ -5,17 +5,17 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** An answer on which no member's timeouts depend. */
+/** A response that does not affect any member's timeouts. */
 record SimpleResponse<A>(Consumer<A> callback, A result, boolean isRejection, Function<ErrorCode, A> failure)
         implements DeferredResponse {
 
-    static SimpleResponse<JoinResult> join(Consumer<JoinResult> waiter, JoinResult answer) {
-        boolean turnedDown = answer.error() != ErrorCode.NONE;
-        return new SimpleResponse<>(waiter, answer, turnedDown, error -> JoinResult.failure(error, answer.memberId()));
+    static SimpleResponse<JoinResult> join(Consumer<JoinResult> callback, JoinResult result) {
+        boolean rejected = result.error() != ErrorCode.NONE;
+        return new SimpleResponse<>(callback, result, rejected, error -> JoinResult.failure(error, result.memberId()));
     }
 
-    static SimpleResponse<SyncResult> sync(Consumer<SyncResult> waiter, SyncResult answer) {
-        return new SimpleResponse<>(waiter, answer, answer.error() != ErrorCode.NONE, SyncResult::failure);
+    static SimpleResponse<SyncResult> sync(Consumer<SyncResult> callback, SyncResult result) {
+        return new SimpleResponse<>(callback, result, result.error() != ErrorCode.NONE, SyncResult::failure);
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from what consumers say about themselves which topics they consume. */
+/** Parses the subscribed topics from the consumer protocol metadata of a group's members. */
 final class SubscriptionParser {
 
     private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
@@ -19,8 +19,8 @@ final class SubscriptionParser {
     private SubscriptionParser() {}
 
     /**
-     * The topics of all members, or null if that cannot be told, because they are no consumers or one of them says something
-     * that is not understood. A name that no topic can have is left out.
+     * Returns the topics of all members, without invalid names. Returns null if the members are not consumers or a
+     * subscription is malformed.
      *
      * @param protocol the assignor chosen, or null without members
      */
@@ -43,9 +43,9 @@ final class SubscriptionParser {
     private static void read(Bytes metadata, Set<String> topics) {
         ByteBuf in = Unpooled.wrappedBuffer(metadata.array());
         if (in.readableBytes() < Short.BYTES || in.readShort() < 0) {
-            throw new MalformedMessageException("A subscription begins with its version, which is not negative");
+            throw new MalformedMessageException("The subscription's version is missing or negative");
         }
-        // Every version begins with what version 0 is, so those that are yet to come can be read too.
+        // Each version extends version 0, so future versions can be read too.
         for (String topic : ConsumerProtocolSubscription.read(in, (short) 0).topics()) {
             if (TOPIC.matcher(topic).matches()) {
                 topics.add(topic);

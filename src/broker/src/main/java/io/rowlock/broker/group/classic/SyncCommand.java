@@ -5,10 +5,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member asks for its assignment; the leader brings everybody's.
+ * A SyncGroup request. The leader's request carries the assignments of all members.
  *
- * @param protocolType what the member believes to be the group's, or null if it did not say
- * @param protocol the assignor it believes to be chosen, or null if it did not say
+ * @param protocolType that the member expects, or null if it sent none
+ * @param protocol the assignor that the member expects, or null if it sent none
  * @param assignments by member id; of the leader only
  */
 public record SyncCommand(

@@ -1,13 +1,13 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.EffectsBuilder;
+import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.protocol.ErrorCode;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a request for an assignment means to a group. */
+/** Handles SyncGroup for one group. */
 final class SyncProcessor {
 
     private final ClassicGroupMetadata state;
@@ -18,25 +18,25 @@ final class SyncProcessor {
         this.rebalance = rebalance;
     }
 
-    void sync(EffectsBuilder turn, SyncCommand command, Consumer<SyncResult> waiter) {
+    void sync(Effects.Builder effects, SyncCommand command, Consumer<SyncResult> callback) {
         ClassicMember member = state.members().get(command.claim().memberId());
         ErrorCode error = check(command);
         if (error != ErrorCode.NONE || member == null) {
-            turn.respond(SimpleResponse.sync(waiter, SyncResult.failure(error)));
+            effects.respond(SimpleResponse.sync(callback, SyncResult.failure(error)));
             return;
         }
         rebalance.onMemberSynced(member);
         if (state.phase() == ClassicGroupState.STABLE) {
-            member.respond(turn, SimpleResponse.sync(waiter, state.syncResultFor(member)));
+            member.respond(effects, SimpleResponse.sync(callback, state.syncResultFor(member)));
             return;
         }
-        member.waitForSync(turn, waiter);
+        member.waitForSync(effects, callback);
         if (state.isLeader(member)) {
-            rebalance.assign(turn, command.assignments());
+            rebalance.assign(effects, command.assignments());
         }
     }
 
-    /** NONE only for a member of a generation that is complete but for its assignments. */
+    /** Returns NONE only for a member of the current generation, after the join phase. */
     private ErrorCode check(SyncCommand command) {
         if (state.phase() == ClassicGroupState.DEAD) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;

@@ -5,7 +5,7 @@ import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a {@link SyncCommand}.
+ * The result of a {@link SyncCommand}.
  *
  * @param protocolType null with an error
  * @param protocol the assignor that was used; null with an error

@@ -1,4 +1,4 @@
-/** TODO */
+/** The state machine of the classic rebalance protocol: JoinGroup, SyncGroup, Heartbeat and LeaveGroup. */
 @NullMarked
 package io.rowlock.broker.group.classic;
 

@@ -1,30 +1,43 @@
 package io.rowlock.broker.group.effects;
 
-import io.rowlock.broker.group.classic.ClassicGroup;
+import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.protocol.ErrorCode;
+import java.util.Collection;
 
 /**
- * What one request is answered, once it may be told. Exactly one of the methods is called, once, by the owner of the group;
- * neither blocks.
+ * A response that is held back until the group state behind it is persisted. The group's owner calls either
+ * {@link #send} or {@link #fail}, exactly once. Neither blocks.
  */
 public interface DeferredResponse {
 
     /**
-     * Tells what was decided. A member's timeouts begin here, because what was held back while the store was away cannot have
-     * been obeyed: that can only defer what {@link ClassicGroup#nextDueNanos} said.
+     * Sends the response. A member's timeouts restart here, because the member cannot act on a response that a store
+     * outage held back. This can only postpone the group's next deadline.
      */
     void send(long nowNanos);
 
-    /** Whether it tells nothing that has to be kept first, because the request was turned down. */
+    /** Whether the request was rejected, so that the response depends on no unpersisted state. */
     default boolean isRejection() {
         return false;
     }
 
-    /** Whom it tells: of several for the same only the newest waits. By default nobody else is told the same. */
+    /** Identifies the recipient. Only the newest response for each recipient waits. The default is unique. */
     default Object recipient() {
         return new Object();
     }
 
-    /** Tells {@code error} instead: what was decided will never be kept, or the same member has asked again. */
+    /**
+     * Sends {@code error} instead, because the state will never be persisted or the member has sent a newer request.
+     */
     void fail(ErrorCode error);
+
+    /** Sends each response, even if another one throws. */
+    static void sendAll(Collection<DeferredResponse> responses, long nowNanos) {
+        responses.forEach(response -> StoreCalls.runCallback(() -> response.send(nowNanos)));
+    }
+
+    /** Fails each response, even if another one throws. */
+    static void failAll(Collection<DeferredResponse> responses, ErrorCode error) {
+        responses.forEach(response -> StoreCalls.runCallback(() -> response.fail(error)));
+    }
 }

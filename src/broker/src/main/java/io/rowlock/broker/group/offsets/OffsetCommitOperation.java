@@ -1,56 +1,51 @@
 package io.rowlock.broker.group.offsets;
 
-import io.rowlock.broker.group.OperationKind;
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.protocol.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Offsets that a client wants to be kept. */
+/** Persists the offsets of one OffsetCommit request. */
 public final class OffsetCommitOperation extends StoreOperation {
 
-    /** An offset without its metadata: its objects, roughly. */
+    /** The estimated heap size of an offset without its metadata. */
     public static final int OFFSET_BYTES = 120;
 
     private final List<OffsetCommit> offsets;
     private final Runnable onPersisted;
     private final OnceCallback<OffsetCommitResult> callback;
     private final long bytes;
+    /** The missing topics of the whole batch. This operation may have no offsets for them. */
     private Set<UUID> missingTopics = Set.of();
 
     /**
-     * @param offsets all of {@code groupId}
-     * @param kept to be run when they are kept, before the answer
+     * @param offsets all belong to {@code groupId}
+     * @param onPersisted runs when the offsets are persisted, before the callback
      */
     public OffsetCommitOperation(
             String groupId,
             int slot,
             long deadlineNanos,
             List<OffsetCommit> offsets,
-            Runnable kept,
-            Consumer<OffsetCommitResult> answer) {
-        super(OperationKind.COMMIT, groupId, slot, deadlineNanos);
+            Runnable onPersisted,
+            Consumer<OffsetCommitResult> callback) {
+        super(groupId, slot, deadlineNanos);
         this.offsets = offsets;
-        this.onPersisted = kept;
-        this.callback = new OnceCallback<>(answer);
+        this.onPersisted = onPersisted;
+        this.callback = new OnceCallback<>(callback);
         long size = 0;
         for (OffsetCommit offset : offsets) {
             size += OFFSET_BYTES + offset.metadata().length();
         }
         this.bytes = size;
-    }
-
-    public List<OffsetCommit> offsets() {
-        return offsets;
-    }
-
-    /** The store does not know these topics, of which this operation may have none. */
-    public void missing(Set<UUID> topics) {
-        missingTopics = topics;
     }
 
     @Override
@@ -61,6 +56,18 @@ public final class OffsetCommitOperation extends StoreOperation {
     @Override
     public long bytes() {
         return bytes;
+    }
+
+    @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        List<OffsetCommitOperation> commits = all(OffsetCommitOperation.class, batch);
+        List<OffsetCommit> combined = new ArrayList<>();
+        commits.forEach(commit -> combined.addAll(commit.offsets));
+        return store.commitOffsets(held, combined).thenApply(result -> {
+            commits.forEach(commit -> commit.missingTopics = result.missingTopics());
+            return result.lostSlots();
+        });
     }
 
     @Override

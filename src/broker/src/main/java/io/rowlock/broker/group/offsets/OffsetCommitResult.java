@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What a client is told of offsets that it wanted to be kept.
+ * The result of an offset commit.
  *
- * @param error of all of them; NONE if they are kept, but for those of {@code missingTopics}
+ * @param error applies to all offsets; NONE if all were persisted except those of {@code missingTopics}
  * @param missingTopics ids of topics that were deleted meanwhile
  */
 public record OffsetCommitResult(ErrorCode error, Set<UUID> missingTopics) {
 
-    /** None of them is kept, or their outcome is not known. */
+    /** The offsets were not persisted, or the outcome is unknown. */
     public static OffsetCommitResult failure(ErrorCode error) {
         return new OffsetCommitResult(error, Set.of());
     }

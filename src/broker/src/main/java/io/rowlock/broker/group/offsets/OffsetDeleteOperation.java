@@ -1,33 +1,42 @@
 package io.rowlock.broker.group.offsets;
 
-import io.rowlock.broker.group.OperationKind;
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Committed offsets that a client wants to be forgotten. */
+/** Deletes the offsets of one OffsetDelete request. */
 public final class OffsetDeleteOperation extends StoreOperation {
 
     private final List<OffsetKey> offsets;
     private final OnceCallback<ErrorCode> callback;
 
     public OffsetDeleteOperation(
-            String groupId, int slot, long deadlineNanos, List<OffsetKey> offsets, Consumer<ErrorCode> answer) {
-        super(OperationKind.OFFSET_DELETION, groupId, slot, deadlineNanos);
+            String groupId, int slot, long deadlineNanos, List<OffsetKey> offsets, Consumer<ErrorCode> callback) {
+        super(groupId, slot, deadlineNanos);
         this.offsets = offsets;
-        this.callback = new OnceCallback<>(answer);
-    }
-
-    public List<OffsetKey> offsets() {
-        return offsets;
+        this.callback = new OnceCallback<>(callback);
     }
 
     @Override
     public int weight() {
         return offsets.size();
+    }
+
+    @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        return store.deleteOffsets(
+                held,
+                all(OffsetDeleteOperation.class, batch).stream()
+                        .flatMap(deletion -> deletion.offsets.stream())
+                        .toList());
     }
 
     @Override

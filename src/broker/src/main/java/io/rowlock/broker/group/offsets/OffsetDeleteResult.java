@@ -4,10 +4,10 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.Set;
 
 /**
- * What became of the deletion of some of a group's committed offsets.
+ * The result of an OffsetDelete request.
  *
  * @param error why nothing was deleted, or NONE
- * @param subscribed names of the topics whose offsets stay, because members of the group subscribe to them
+ * @param subscribed names of the topics whose offsets were not deleted, because members subscribe to them
  */
 public record OffsetDeleteResult(ErrorCode error, Set<String> subscribed) {
 

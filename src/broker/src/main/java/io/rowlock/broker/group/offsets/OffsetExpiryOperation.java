@@ -1,33 +1,42 @@
 package io.rowlock.broker.group.offsets;
 
-import io.rowlock.broker.group.OperationKind;
 import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** A look for committed offsets that have expired, in all groups of a slot. */
+/** Deletes the expired offsets of all groups in one slot. */
 public final class OffsetExpiryOperation extends StoreOperation {
 
     private final Duration retention;
     private final Consumer<Set<String>> callback;
-    /** Written before the operation goes back to the owner, which reads it. */
+    /** Written when the store completes, before the owner reads it. */
     private Set<String> deletedGroups = Set.of();
 
-    /** @param done gets the groups that are no longer kept; none where the store failed */
-    public OffsetExpiryOperation(int slot, Duration retention, Consumer<Set<String>> done) {
-        super(OperationKind.EXPIRY, "", slot, NO_DEADLINE);
+    /** @param callback receives the ids of the deleted groups; none if the store failed */
+    public OffsetExpiryOperation(int slot, Duration retention, Consumer<Set<String>> callback) {
+        super("", slot, NO_DEADLINE);
         this.retention = retention;
-        this.callback = done;
+        this.callback = callback;
     }
 
-    public Duration retention() {
-        return retention;
+    @Override
+    protected boolean coversSlot() {
+        return true;
     }
 
-    public void deletedGroups(Set<String> groups) {
-        deletedGroups = groups;
+    @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        return store.expireOffsets(held, retention).thenApply(deleted -> {
+            deletedGroups = deleted;
+            return Set.of();
+        });
     }
 
     @Override

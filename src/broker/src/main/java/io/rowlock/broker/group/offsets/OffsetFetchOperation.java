@@ -1,46 +1,45 @@
 package io.rowlock.broker.group.offsets;
 
-import io.rowlock.broker.group.OperationKind;
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** A question for committed offsets, in its place among the group's commits so that it sees those before it. */
+/** Reads committed offsets. It is queued in order with the group's commits, so it sees all earlier ones. */
 public final class OffsetFetchOperation extends StoreOperation {
 
     private static final int OVERHEAD_BYTES = 200;
     private static final int TOPIC_BYTES = 64;
 
-    /** An offset with as much metadata as Kafka's default allows. */
+    /** The size of an offset with the most metadata that Kafka's default allows. */
     public static final int OFFSET_BYTES = 4 << 10;
 
     private final CommittedOffsetQuery query;
     private final OnceCallback<OffsetFetchResult> callback;
-    /** Written before the operation goes back to the owner, which reads it. */
+    /** Written when the store completes, before the owner reads it. */
     private List<CommittedOffset> found = List.of();
 
     public OffsetFetchOperation(
-            int slot, long deadlineNanos, CommittedOffsetQuery query, Consumer<OffsetFetchResult> answer) {
-        super(OperationKind.FETCH, query.groupId(), slot, deadlineNanos);
+            int slot, long deadlineNanos, CommittedOffsetQuery query, Consumer<OffsetFetchResult> callback) {
+        super(query.groupId(), slot, deadlineNanos);
         this.query = query;
-        this.callback = new OnceCallback<>(answer);
+        this.callback = new OnceCallback<>(callback);
     }
 
-    public CommittedOffsetQuery query() {
-        return query;
-    }
-
-    /** It keeps little while it waits, but the store has to find, and to tell, all of these. */
+    /** A queued fetch is small, but the store has to read and return this many offsets. */
     @Override
     public int statementWeight() {
         return Math.max(1, query.offsetsMax());
     }
 
-    /** The query alone. */
+    /** Counts only the query. */
     @Override
     public long bytes() {
         return OVERHEAD_BYTES
@@ -54,8 +53,22 @@ public final class OffsetFetchOperation extends StoreOperation {
         return (long) OFFSET_BYTES * query.offsetsMax();
     }
 
-    public void found(List<CommittedOffset> offsets) {
-        found = offsets;
+    @Override
+    protected boolean locksRows() {
+        return false;
+    }
+
+    @Override
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        List<OffsetFetchOperation> fetches = all(OffsetFetchOperation.class, batch);
+        return store.fetchOffsets(fetches.stream().map(fetch -> fetch.query).toList())
+                .thenApply(results -> {
+                    for (int i = 0; i < results.size(); i++) {
+                        fetches.get(i).found = results.get(i);
+                    }
+                    return Set.of();
+                });
     }
 
     @Override

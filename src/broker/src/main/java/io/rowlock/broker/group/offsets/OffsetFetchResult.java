@@ -4,7 +4,7 @@ import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 
-/** The answer to a question for committed offsets; without any where there is an error. */
+/** The result of an offset fetch. It has no offsets if there is an error. */
 public record OffsetFetchResult(ErrorCode error, List<CommittedOffset> offsets) {
 
     public static OffsetFetchResult failure(ErrorCode error) {

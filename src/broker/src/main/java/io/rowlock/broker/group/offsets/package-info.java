@@ -1,4 +1,4 @@
-/** TODO */
+/** The store operations that commit, fetch, delete and expire offsets, with their results. */
 @NullMarked
 package io.rowlock.broker.group.offsets;
 

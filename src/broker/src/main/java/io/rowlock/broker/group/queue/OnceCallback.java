@@ -2,21 +2,21 @@ package io.rowlock.broker.group.queue;
 
 import java.util.function.Consumer;
 
-/** Passes on the first answer to a request and no other: time may be up for it before the store answers. Confined to the owner. */
+/** Forwards only the first result, because a request can time out before the store completes. Confined to the owner. */
 public final class OnceCallback<T> implements Consumer<T> {
 
     private final Consumer<T> delegate;
     private boolean called;
 
-    public OnceCallback(Consumer<T> receiver) {
-        this.delegate = receiver;
+    public OnceCallback(Consumer<T> delegate) {
+        this.delegate = delegate;
     }
 
     @Override
-    public void accept(T answer) {
+    public void accept(T result) {
         if (!called) {
             called = true;
-            delegate.accept(answer);
+            delegate.accept(result);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.rowlock.broker.group.queue;
 
-import io.rowlock.broker.group.OperationKind;
-import io.rowlock.broker.group.effects.Guarded;
+import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,16 +11,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations that are not kept yet, in order, and which of them can go together. Confined to the owner.
+ * The queued operations in order, and the rules for batching them. Confined to the owner.
  *
- * <p>What was taken for a statement still counts until it is {@link #release released} or {@link #putBack put back}.
+ *
+ * <p>An operation taken for a statement counts towards the limits until it is {@linkplain #release released}.
  */
 final class OperationBacklog {
 
-    /** How many operations are looked at for one statement. */
+    /** The maximum number of operations scanned for one batch. */
     private static final int SCANNED_MAX = 4096;
 
-    /** An operation that was in doubt so often goes alone, so that whatever is wrong with it concerns no other. */
+    /** After this many unknown outcomes an operation is sent alone, so that its failure affects no other. */
     private static final int UNKNOWN_OUTCOMES_MAX = 2;
 
     private final OperationQueue.Limits limits;
@@ -37,7 +37,7 @@ final class OperationBacklog {
         return waiting.isEmpty();
     }
 
-    /** Whether {@code operation} may wait too; the only one always may. */
+    /** Whether {@code operation} fits. It always fits into an empty queue. */
     boolean hasRoomFor(StoreOperation operation) {
         return weight == 0
                 || (weight + operation.weight() <= limits.waitingMax()
@@ -51,52 +51,49 @@ final class OperationBacklog {
     }
 
     /**
-     * The first that may go, alone; nothing if there is none.
+     * Takes only the first operation that may be sent, if any.
      *
-     * @param leftAlone groups of which nothing may go
+     * @param paused groups whose operations must not be sent
      */
-    List<StoreOperation> takeOne(Predicate<String> leftAlone) {
+    List<StoreOperation> takeOne(Predicate<String> paused) {
         List<StoreOperation> passed = new ArrayList<>();
-        StoreOperation first = takeFirst(leftAlone, passed);
+        StoreOperation first = takeFirst(paused, passed);
         putBack(passed);
         return first == null ? List.of() : List.of(first);
     }
 
     /**
-     * The first that may go, and with it those of its kind that overtake only operations of other groups; nothing if there is
-     * none.
+     * Takes the first operation that may be sent, if any, and the later ones of its class that overtake only other
+     * groups.
      *
-     * @param leftAlone groups of which nothing may go
-     * @param apart groups whose operations go with no others
+     * @param paused groups whose operations must not be sent
+     * @param unbatchable groups whose operations must be sent alone
      */
-    List<StoreOperation> takeBatch(Predicate<String> leftAlone, Predicate<String> apart) {
+    List<StoreOperation> takeBatch(Predicate<String> paused, Predicate<String> unbatchable) {
         List<StoreOperation> passed = new ArrayList<>();
-        StoreOperation first = takeFirst(leftAlone, passed);
-        if (first == null || isUnbatchable(first) || apart.test(first.groupId())) {
+        StoreOperation first = takeFirst(paused, passed);
+        if (first == null || isUnbatchable(first) || unbatchable.test(first.groupId())) {
             putBack(passed);
             return first == null ? List.of() : List.of(first);
         }
-        List<StoreOperation> run = new ArrayList<>();
-        run.add(first);
+        List<StoreOperation> batch = new ArrayList<>();
+        batch.add(first);
         Set<String> passedGroups = new HashSet<>();
         int left = limits.statementMax() - first.statementWeight();
         long bytesLeft = limits.statementBytesMax() - first.statementBytes();
         for (StoreOperation next = waiting.peek(); next != null; next = waiting.peek()) {
             int weight = next.statementWeight();
             long size = next.statementBytes();
-            if (weight > left
-                    || size > bytesLeft
-                    || next.kind() == OperationKind.EXPIRY
-                    || run.size() + passed.size() >= SCANNED_MAX) {
+            if (weight > left || size > bytesLeft || next.coversSlot() || batch.size() + passed.size() >= SCANNED_MAX) {
                 break;
             }
             waiting.remove();
-            if (next.kind() == first.kind()
+            if (next.getClass() == first.getClass()
                     && !isUnbatchable(next)
                     && !passedGroups.contains(next.groupId())
-                    && !leftAlone.test(next.groupId())
-                    && !apart.test(next.groupId())) {
-                run.add(next);
+                    && !paused.test(next.groupId())
+                    && !unbatchable.test(next.groupId())) {
+                batch.add(next);
                 left -= weight;
                 bytesLeft -= size;
             } else {
@@ -105,12 +102,12 @@ final class OperationBacklog {
             }
         }
         putBack(passed);
-        return run;
+        return batch;
     }
 
-    private @Nullable StoreOperation takeFirst(Predicate<String> leftAlone, List<StoreOperation> passed) {
+    private @Nullable StoreOperation takeFirst(Predicate<String> paused, List<StoreOperation> passed) {
         for (StoreOperation next = waiting.poll(); next != null; next = waiting.poll()) {
-            if (!leftAlone.test(next.groupId())) {
+            if (!paused.test(next.groupId())) {
                 return next;
             }
             passed.add(next);
@@ -119,10 +116,10 @@ final class OperationBacklog {
     }
 
     private static boolean isUnbatchable(StoreOperation operation) {
-        return operation.kind() == OperationKind.EXPIRY || operation.unknownOutcomes() >= UNKNOWN_OUTCOMES_MAX;
+        return operation.coversSlot() || operation.unknownOutcomes() >= UNKNOWN_OUTCOMES_MAX;
     }
 
-    /** Has what concerns a group wait behind all else, in the same order. */
+    /** Moves a group's operations to the back of the queue, in the same order. */
     void moveToBack(String groupId) {
         List<StoreOperation> ofGroup = waiting.stream()
                 .filter(operation -> operation.groupId().equals(groupId))
@@ -131,33 +128,33 @@ final class OperationBacklog {
         waiting.addAll(ofGroup);
     }
 
-    /** To where they were. */
+    /** Returns operations to the front of the queue, in the same order. */
     void putBack(List<StoreOperation> operations) {
         for (int i = operations.size() - 1; i >= 0; i--) {
             waiting.addFirst(operations.get(i));
         }
     }
 
-    /** It is done, or given up. */
+    /** Stops counting an operation that has completed or failed. */
     void release(StoreOperation operation) {
         weight -= operation.weight();
         bytes -= operation.bytes();
     }
 
-    /** Gives up those that wait and that {@code which} picks; whoever waits for them is told {@code error}. */
+    /** Removes the queued operations that match {@code which} and fails them with {@code error}. */
     void fail(Predicate<StoreOperation> which, ErrorCode error) {
-        List<StoreOperation> refused = waiting.stream().filter(which).toList();
-        if (refused.isEmpty()) {
+        List<StoreOperation> failed = waiting.stream().filter(which).toList();
+        if (failed.isEmpty()) {
             return;
         }
         waiting.removeIf(which);
-        for (StoreOperation operation : refused) {
+        for (StoreOperation operation : failed) {
             release(operation);
-            Guarded.run(() -> operation.fail(error));
+            StoreCalls.runCallback(() -> operation.fail(error));
         }
     }
 
-    /** When time is up for the first of them, or {@link StoreOperation#NO_DEADLINE}. */
+    /** Returns the earliest deadline, or {@link StoreOperation#NO_DEADLINE}. */
     long nextDeadlineNanos() {
         long next = StoreOperation.NO_DEADLINE;
         for (StoreOperation operation : waiting) {

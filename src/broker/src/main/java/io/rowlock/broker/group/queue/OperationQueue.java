@@ -2,10 +2,9 @@ package io.rowlock.broker.group.queue;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
-import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.GroupShard;
-import io.rowlock.broker.group.effects.Guarded;
+import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
@@ -19,42 +18,44 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a shard has to ask of the store, in order. One statement is under way; whatever comes meanwhile goes into the next ones,
- * those of one kind together. An operation overtakes only operations of other groups. Confined to the owner.
+ * Sends a shard's operations to the store, with one statement in flight. Operations that arrive meanwhile are batched
+ * by class into the next statements. An operation overtakes only operations of other groups. Confined to the owner.
  */
 public final class OperationQueue {
 
-    private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
+    private static final System.Logger LOG = System.getLogger(OperationQueue.class.getName());
 
-    /** What a client is told where it should ask again, here, in a moment; it makes no client look for another coordinator. */
+    /** The retriable error that does not make a client look for another coordinator. */
     public static final ErrorCode TRY_AGAIN = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
-    /** How much may wait, and how much goes into one statement unless it is a single operation; offsets, and roughly bytes. */
+    /**
+     * The limits of the queue and of one statement, in offsets and estimated bytes. A single operation may exceed them.
+     */
     public record Limits(int waitingMax, long waitingBytesMax, int statementMax, long statementBytesMax) {
 
         public static final Limits DEFAULT = new Limits(200_000, 64L << 20, 5_000, 16L << 20);
     }
 
     /**
-     * An operation that was in doubt so often goes behind those of other groups: the store answers, or it would not have been
-     * asked again; so it may be this one that it cannot do in time.
+     * After this many unknown outcomes, an operation moves behind those of other groups. The store is reachable, or
+     * there would be no retry, so this operation may be the one that is too slow.
      */
     private static final int UNKNOWN_OUTCOMES_MAX = 3;
 
-    /** What the queue needs of its shard; called on the owner. */
+    /** The queue's view of its shard. Called on the owner. */
     public interface Shard {
 
         /** The epoch under which a slot is held, or null. */
         @Nullable
         Long epoch(int slot);
 
-        /** These slots turned out to be lost. Called before anything else is sent. */
+        /** The store reported these slots as lost. Called before anything else is sent. */
         void onSlotsLost(Set<Integer> slots);
 
-        /** A statement failed; its outcome is not known. The queue sends nothing more until {@link #resume}. */
+        /** A statement failed with an unknown outcome. The queue sends nothing more until {@link #resume}. */
         void onStoreFailure(Throwable failure);
 
-        /** Nothing waits and nothing is under way. */
+        /** No operation is queued or in flight. */
         void onIdle();
     }
 
@@ -68,29 +69,30 @@ public final class OperationQueue {
     private final OperationBacklog waiting;
     private List<StoreOperation> inFlight = List.of();
     private long sentAtNanos;
-    /** Runs while all that waits is left alone. */
+    /** Set while all queued operations belong to paused groups. */
     private Scheduler.@Nullable Timer retryTimer;
 
     private boolean starting;
     private boolean paused;
     private @Nullable Runnable onPaused;
-    /** How many operations go each in a statement of its own, to find the one that meets a defect. */
+    /** The number of operations still to send one by one, to find the one that made a batch fail. */
     private int unbatchedRemaining;
 
     private long accepted;
 
-    public OperationQueue(GroupStore store, OwnerExecutor owner, GroupShard.Ports ports, Shard shard, Limits limits) {
+    public OperationQueue(
+            GroupStore store, OwnerExecutor owner, Clock clock, Scheduler scheduler, Shard shard, Limits limits) {
         this.store = store;
         this.owner = owner;
-        this.scheduler = ports.scheduler();
-        this.nowNanos = ports.clock()::monotonicNanos;
+        this.scheduler = scheduler;
+        this.nowNanos = clock::monotonicNanos;
         this.shard = shard;
         this.waiting = new OperationBacklog(limits);
     }
 
     // In
 
-    /** Takes what a client asks for, unless too much waits already. */
+    /** Queues a client's operation. Returns false if the queue is full. */
     public boolean offer(StoreOperation operation) {
         boolean room = waiting.hasRoomFor(operation);
         if (room) {
@@ -99,7 +101,7 @@ public final class OperationQueue {
         return room;
     }
 
-    /** Takes what is bounded otherwise: by the number of groups, of which few may be there that are not kept. */
+    /** Queues an operation regardless of the limits. The caller bounds these by the number of groups. */
     public void add(StoreOperation operation) {
         accepted++;
         waiting.add(operation);
@@ -117,7 +119,7 @@ public final class OperationQueue {
 
     // Pauses
 
-    /** Sends nothing more until {@link #resume}; runs {@code then} when nothing is under way. */
+    /** Sends nothing more until {@link #resume}. Runs {@code then} once no statement is in flight. */
     public void pause(Runnable then) {
         paused = true;
         onPaused = then;
@@ -139,7 +141,7 @@ public final class OperationQueue {
 
     // Out
 
-    /** Once everything that is queued on the owner now is in, so that it goes together. */
+    /** Sends after the tasks now queued on the owner have run, so that their operations share a batch. */
     private void startSoon() {
         if (!starting && canSend()) {
             starting = true;
@@ -161,13 +163,13 @@ public final class OperationQueue {
             return;
         }
         long now = nowNanos.getAsLong();
-        Predicate<String> leftAlone = groupId -> slow.isPaused(groupId, now);
-        List<StoreOperation> run =
-                unbatchedRemaining > 0 ? waiting.takeOne(leftAlone) : waiting.takeBatch(leftAlone, slow::isUnbatchable);
+        Predicate<String> isPaused = groupId -> slow.isPaused(groupId, now);
+        List<StoreOperation> batch =
+                unbatchedRemaining > 0 ? waiting.takeOne(isPaused) : waiting.takeBatch(isPaused, slow::isUnbatchable);
         unbatchedRemaining = Math.max(0, unbatchedRemaining - 1);
-        if (!run.isEmpty()) {
+        if (!batch.isEmpty()) {
             sentAtNanos = now;
-            send(run);
+            send(batch);
         } else if (retryTimer == null) {
             retryTimer = scheduler.schedule(slow.nextRetryDelay(now), () -> owner.execute(this::onRetryTimer));
         }
@@ -178,15 +180,15 @@ public final class OperationQueue {
         startSoon();
     }
 
-    private void send(List<StoreOperation> run) {
-        inFlight = run;
-        Guarded.ask(() -> run.get(0).kind().send(store, held(run), run))
-                .whenComplete((lost, failure) -> owner.execute(() -> onCompleted(run, lost, failure), Runnable::run));
+    private void send(List<StoreOperation> batch) {
+        inFlight = batch;
+        StoreCalls.call(() -> batch.get(0).send(store, held(batch), batch))
+                .whenComplete((lost, failure) -> owner.execute(() -> onCompleted(batch, lost, failure), Runnable::run));
     }
 
-    private Map<Integer, Long> held(List<StoreOperation> run) {
+    private Map<Integer, Long> held(List<StoreOperation> batch) {
         Map<Integer, Long> held = new HashMap<>();
-        for (StoreOperation operation : run) {
+        for (StoreOperation operation : batch) {
             Long epoch = shard.epoch(operation.slot());
             if (epoch != null) {
                 held.put(operation.slot(), epoch);
@@ -195,12 +197,12 @@ public final class OperationQueue {
         return held;
     }
 
-    private void onCompleted(List<StoreOperation> run, @Nullable Set<Integer> lost, @Nullable Throwable failure) {
+    private void onCompleted(List<StoreOperation> batch, @Nullable Set<Integer> lost, @Nullable Throwable failure) {
         inFlight = List.of();
         if (lost != null) {
-            onSuccess(run, lost);
+            onSuccess(batch, lost);
         } else if (failure != null) {
-            onFailure(run, failure);
+            onFailure(batch, failure);
         }
         maybeNotifyPaused();
         if (isIdle()) {
@@ -208,20 +210,20 @@ public final class OperationQueue {
         }
     }
 
-    private void onSuccess(List<StoreOperation> run, Set<Integer> lost) {
+    private void onSuccess(List<StoreOperation> batch, Set<Integer> lost) {
         if (!lost.isEmpty()) {
             shard.onSlotsLost(lost);
         }
         slow.onStoreSuccess();
-        // Before the answers, so that the store has something to do while they go out.
+        // Send the next statement first, so that the store works while the responses go out.
         sendNext();
         long now = nowNanos.getAsLong();
-        for (StoreOperation operation : run) {
+        for (StoreOperation operation : batch) {
             waiting.release(operation);
-            if (operation.kind().locksRows()) {
+            if (operation.locksRows()) {
                 slow.onGroupPersisted(operation.groupId());
             }
-            Guarded.run(() -> {
+            StoreCalls.runCallback(() -> {
                 if (lost.contains(operation.slot())) {
                     operation.fail(ErrorCode.NOT_COORDINATOR);
                 } else {
@@ -231,47 +233,50 @@ public final class OperationQueue {
         }
     }
 
-    private void onFailure(List<StoreOperation> run, Throwable failure) {
+    private void onFailure(List<StoreOperation> batch, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof StatementTimedOutException && onStatementTimeout(run, cause)) {
+        if (cause instanceof StatementTimedOutException && onStatementTimeout(batch, cause)) {
             startSoon();
             return;
         }
         paused = true;
         if (cause instanceof MetadataUnavailableException) {
             unbatchedRemaining = 0;
-            failOrRetry(run, cause);
-        } else if (run.size() > 1) {
-            unbatchedRemaining = run.size();
-            requeue(run);
+            failOrRetry(batch, cause);
+        } else if (batch.size() > 1) {
+            unbatchedRemaining = batch.size();
+            requeue(batch);
         } else {
-            LOG.log(System.Logger.Level.ERROR, "The store of groups could not do what it was asked", cause);
-            failOperation(run.get(0), ErrorCode.UNKNOWN_SERVER_ERROR);
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "The group store failed unexpectedly; the request fails with UNKNOWN_SERVER_ERROR",
+                    cause);
+            failOperation(batch.get(0), ErrorCode.UNKNOWN_SERVER_ERROR);
         }
         shard.onStoreFailure(cause);
     }
 
-    /** Nothing was done. Returns false if no group is to blame. */
-    private boolean onStatementTimeout(List<StoreOperation> run, Throwable cause) {
-        if (run.size() > 1) {
-            unbatchedRemaining = run.size();
-            requeue(run);
+    /** Handles a statement that timed out and was rolled back. Returns false if the store is slow, not one group. */
+    private boolean onStatementTimeout(List<StoreOperation> batch, Throwable cause) {
+        if (batch.size() > 1) {
+            unbatchedRemaining = batch.size();
+            requeue(batch);
             return true;
         }
-        StoreOperation only = run.get(0);
+        StoreOperation only = batch.get(0);
         long now = nowNanos.getAsLong();
         if (!slow.recordTimeout(only.groupId(), now - sentAtNanos, now)) {
             return false;
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "What group {0} asks to be kept takes too long, or somebody has locked its rows: it is left alone for a"
-                        + " while, and the others go on: {1}",
+                "A statement for group {0} timed out. Pausing this group for up to 1 minute; other groups continue."
+                        + " Check whether a PostgreSQL session locks its rows. Cause: {1}",
                 only.groupId(),
                 cause.getMessage());
         if (only.mustSucceed()) {
-            requeue(run);
+            requeue(batch);
             waiting.moveToBack(only.groupId());
         } else {
             failOperation(only, TRY_AGAIN);
@@ -279,9 +284,9 @@ public final class OperationQueue {
         return true;
     }
 
-    private void failOrRetry(List<StoreOperation> run, Throwable cause) {
+    private void failOrRetry(List<StoreOperation> batch, Throwable cause) {
         List<StoreOperation> repeated =
-                run.stream().filter(StoreOperation::mustSucceed).toList();
+                batch.stream().filter(StoreOperation::mustSucceed).toList();
         requeue(repeated);
         for (StoreOperation operation : repeated) {
             operation.recordUnknownOutcome();
@@ -289,7 +294,7 @@ public final class OperationQueue {
                 deprioritize(operation, cause);
             }
         }
-        for (StoreOperation operation : run) {
+        for (StoreOperation operation : batch) {
             if (!operation.mustSucceed()) {
                 failOperation(operation, TRY_AGAIN);
             }
@@ -301,13 +306,14 @@ public final class OperationQueue {
         boolean first = operation.unknownOutcomes() == UNKNOWN_OUTCOMES_MAX;
         LOG.log(
                 first ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-                "Group {0} could not be kept {1} times in a row, although the store answers; others go first: {2}",
+                "Failed to persist group {0} {1} times in a row although the store is reachable. Retrying after"
+                        + " other groups. Cause: {2}",
                 operation.groupId(),
                 operation.unknownOutcomes(),
                 cause.getMessage());
     }
 
-    /** Unless their slots were lost while they were under way: then another node decides what becomes of these groups. */
+    /** Queues the operations again, except those whose slot was lost while they were in flight. */
     private void requeue(List<StoreOperation> operations) {
         List<StoreOperation> repeated = operations.stream()
                 .filter(operation -> shard.epoch(operation.slot()) != null)
@@ -323,22 +329,22 @@ public final class OperationQueue {
 
     private void failOperation(StoreOperation operation, ErrorCode error) {
         waiting.release(operation);
-        Guarded.run(() -> operation.fail(error));
+        StoreCalls.runCallback(() -> operation.fail(error));
     }
 
-    // What does not wait any longer
+    // Timeouts and cancellation
 
     /**
-     * Tells those whose time is up; completes what is under way for nobody.
+     * Fails the requests whose deadline has passed. A statement in flight still runs to completion.
      *
-     * @return when the next one's time is up, or {@link StoreOperation#NO_DEADLINE}
+     * @return the next deadline, or {@link StoreOperation#NO_DEADLINE}
      */
     public long expire(long now) {
         waiting.fail(operation -> operation.isDue(now), TRY_AGAIN);
         long next = waiting.nextDeadlineNanos();
         for (StoreOperation operation : inFlight) {
             if (operation.isDue(now)) {
-                Guarded.run(() -> operation.fail(TRY_AGAIN));
+                StoreCalls.runCallback(() -> operation.fail(TRY_AGAIN));
             } else {
                 next = Math.min(next, operation.deadlineNanos());
             }
@@ -346,21 +352,21 @@ public final class OperationQueue {
         return next;
     }
 
-    /** Gives up {@code operation}, if it waits. */
+    /** Fails {@code operation} if it is queued. */
     public void fail(StoreOperation operation, ErrorCode error) {
         waiting.fail(each -> each == operation, error);
     }
 
-    /** Gives up what waits and concerns {@code slots}; what is under way is told by the store. */
+    /** Fails the queued operations of {@code slots}. Those in flight get their result from the store. */
     public void failSlots(Set<Integer> slots, ErrorCode error) {
         waiting.fail(operation -> slots.contains(operation.slot()), error);
     }
 
-    /** Gives up everything that waits; whoever waits for what is under way is told too. */
+    /** Fails all operations, queued or in flight. */
     public void failAll(ErrorCode error) {
         waiting.fail(operation -> true, error);
         for (StoreOperation operation : inFlight) {
-            Guarded.run(() -> operation.fail(error));
+            StoreCalls.runCallback(() -> operation.fail(error));
         }
     }
 }

@@ -6,29 +6,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups whose statements the store gave up because they took too long: somebody holds a lock on their rows, or there is too
- * much of them. Each is left alone for ten times as long as its try took, so that it costs the others a tenth of the time at
- * most. For the same reason none of its operations goes with those of others until the store has kept one. Confined to the owner.
+ * Tracks groups whose statements timed out, because their rows are locked or they are too large. Such a group is paused
+ * for 10 times the duration of its attempt, so it takes at most a tenth of the shard's time. Its operations are not
+ * batched until one of its writes succeeds. Confined to the owner.
  */
 final class SlowGroups {
 
-    /** So many different ones in a row, and it is the store that is slow. */
+    /** If this many different groups time out in a row, the store itself is slow. */
     private static final int CONSECUTIVE_GROUPS_MAX = 3;
 
     private static final int PAUSE_FACTOR = 10;
     private static final long PAUSE_MIN_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long PAUSE_MAX_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** After its pause a group that has asked for nothing since is forgotten. */
+    /** How long an idle group is tracked after its pause. */
     private static final long REMEMBERED_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** Until when each group is left alone that was to blame, and had nothing kept since. */
+    /** The end of the pause of each group that timed out and has had no successful write since. */
     private final Map<String, Long> pausedUntilNanos = new HashMap<>();
 
     private @Nullable String lastTimedOut;
     private int consecutiveGroups;
 
-    /** Returns false if it is rather the store: then no group is blamed any more. */
+    /** Pauses the group. Returns false and clears all pauses if the store itself is slow. */
     boolean recordTimeout(String groupId, long tookNanos, long nowNanos) {
         if (!groupId.equals(lastTimedOut)) {
             lastTimedOut = groupId;
@@ -45,12 +45,12 @@ final class SlowGroups {
         return true;
     }
 
-    /** The store has kept what this group asked for. */
+    /** Records a successful write of the group. */
     void onGroupPersisted(String groupId) {
         pausedUntilNanos.remove(groupId);
     }
 
-    /** The store has done something, so it is not to blame. */
+    /** Records a successful statement, which shows that the store is not slow. */
     void onStoreSuccess() {
         consecutiveGroups = 0;
         lastTimedOut = null;
@@ -61,12 +61,12 @@ final class SlowGroups {
         return until != null && until - nowNanos > 0;
     }
 
-    /** Whether its operations go each in a statement of its own, lest others are rolled back with them. */
+    /** Whether the group's operations are sent one by one, so that other groups are not rolled back with them. */
     boolean isUnbatchable(String groupId) {
         return pausedUntilNanos.containsKey(groupId);
     }
 
-    /** How long until one of those may be tried again that are left alone now. */
+    /** Returns the time until the next pause ends. */
     Duration nextRetryDelay(long nowNanos) {
         long next = PAUSE_MAX_NANOS;
         for (long until : pausedUntilNanos.values()) {

@@ -1,36 +1,34 @@
 package io.rowlock.broker.group.queue;
 
-import io.rowlock.broker.group.OperationKind;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 
 /**
- * Something that a shard asks of the store in its turn. Confined to the shard's owner, but for what {@link OperationKind#send}
- * leaves with it.
+ * A store call that waits in a shard's {@link OperationQueue}. Operations of the same class are batched into one
+ * statement. Confined to the shard's owner, except for the results that {@link #send} records.
  */
 public abstract class StoreOperation {
 
-    /** Of an operation that waits as long as it takes. */
+    /** The deadline of an operation that never times out. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    private final OperationKind kind;
     private final String groupId;
     private final int slot;
     private final long deadlineNanos;
     private int unknownOutcomes;
 
-    public StoreOperation(OperationKind kind, String groupId, int slot, long deadlineNanos) {
-        this.kind = kind;
+    protected StoreOperation(String groupId, int slot, long deadlineNanos) {
+
         this.groupId = groupId;
         this.slot = slot;
         this.deadlineNanos = deadlineNanos;
     }
 
-    final OperationKind kind() {
-        return kind;
-    }
-
-    /** Operations of the same group reach the store in their order. */
+    /** Returns the group. The operations of one group reach the store in order. */
     public final String groupId() {
         return groupId;
     }
@@ -39,7 +37,7 @@ public abstract class StoreOperation {
         return slot;
     }
 
-    /** When whoever waits for it is told that it takes too long; {@link #NO_DEADLINE} if nobody is. */
+    /** Returns when the request times out, or {@link #NO_DEADLINE}. */
     public final long deadlineNanos() {
         return deadlineNanos;
     }
@@ -48,52 +46,74 @@ public abstract class StoreOperation {
         return deadlineNanos != NO_DEADLINE && deadlineNanos - nowNanos <= 0;
     }
 
-    /** Whether it must be asked again where the store failed, until it succeeds. */
+    /** Whether the operation is retried after a store failure until it succeeds. */
     public boolean mustSucceed() {
         return false;
     }
 
-    /** It was sent, the store failed, and it waits again. */
+    /** Called when the operation is queued again after a store failure. */
     public void onRetry() {}
 
-    /** It was sent, and nobody knows what became of it. */
+    /** Records an attempt whose outcome is unknown. */
     final void recordUnknownOutcome() {
         unknownOutcomes++;
     }
 
-    /** How often it was. */
+    /** Returns the number of attempts with an unknown outcome. */
     final int unknownOutcomes() {
         return unknownOutcomes;
     }
 
-    /** How much it counts for while it waits, in offsets. Always the same. */
+    /** Returns the weight in the queue, in offsets. It must not change. */
     public int weight() {
         return 1;
     }
 
-    /** Roughly what it keeps in memory while it waits. Always the same. */
+    /** Estimates the memory held in the queue. It must not change. */
     public long bytes() {
         return 0;
     }
 
-    /** How much it would add to a statement that is sent now, in offsets. */
+    /** Returns the weight in a statement that is sent now, in offsets. */
     public int statementWeight() {
         return weight();
     }
 
-    /** Roughly how many bytes it would add to a statement that is sent now, or to its answer. */
+    /** Estimates the bytes added to a statement that is sent now, or to its result. */
     public long statementBytes() {
         return bytes();
     }
 
-    /** The store has done it: its answers go out. */
+    /** Whether the statement waits for locks on the group's rows. Reads do not. */
+    protected boolean locksRows() {
+        return true;
+    }
+
+    /** Whether the operation affects all groups of its slot. It is then sent alone, and no batch extends past it. */
+    protected boolean coversSlot() {
+        return false;
+    }
+
+    /**
+     * Sends a batch to the store as one statement.
+     *
+     * @param held the slots that the batch affects, with their epochs
+     * @param batch operations of this class, starting with this one
+     * @return completes with the slots that the store reports as lost
+     */
+    protected abstract CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch);
+
+    /** Sends the responses after the store has committed. */
     public abstract void complete(long nowNanos);
 
-    /** It will not be done, or its outcome is not known: whoever waits is told {@code error}. Again: does nothing. */
+    /**
+     * Fails the request with {@code error}, because the operation was dropped or its outcome is unknown. Idempotent.
+     */
     public abstract void fail(ErrorCode error);
 
-    /** What of {@code operations} is of type {@code type}, which all are. */
-    public static <T extends StoreOperation> List<T> all(Class<T> type, List<StoreOperation> operations) {
+    /** Casts a batch to the class of its operations. */
+    protected static <T extends StoreOperation> List<T> all(Class<T> type, List<StoreOperation> operations) {
         return operations.stream().map(type::cast).toList();
     }
 }

@@ -1,4 +1,4 @@
-/** TODO */
+/** The queue that orders, batches, retries and times out a shard's store operations. */
 @NullMarked
 package io.rowlock.broker.group.queue;
 

@@ -2,27 +2,30 @@ package io.rowlock.broker.group.slot;
 
 import java.util.Set;
 
-/** What a coordinator has to know of its cluster's nodes, as far as this node knows at the moment. Asked on an owner. */
+/** This node's current view of the cluster, as the group coordinator needs it. Called on an owner. */
 public interface CoordinatorCluster {
 
-    /** Of the latest registration of this process. */
+    /** Returns the epoch of this process's latest registration. */
     long brokerEpoch();
 
-    /** Whether another node took this one's place, or will: then nothing here is its own any more. */
+    /** Whether this node is fenced or replaced by a newer registration. It then holds no slots. */
     boolean isFenced();
 
     /**
-     * Whether others may have taken this node's slots without its knowledge, because it alone cannot reach the store. Not where
-     * nobody can, since nobody takes anything then. Any thread asks this.
+     * Whether only this node cannot reach the store, so that other nodes may have taken its slots. False if no node can
+     * reach the store, because no slot moves then. Thread-safe.
      */
     boolean isIsolated();
 
-    /** Whether slots of nodes whose lease has lapsed may be taken: PostgreSQL has answered this one for the time of a whole lease. */
+    /**
+     * Whether this node may take slots from nodes with an expired lease. It may once it has reached PostgreSQL for a
+     * whole lease period.
+     */
     boolean mayTakeExpiredSlots();
 
-    /** The nodes over which slots are to be spread; with this one, as long as it takes part. */
+    /** Returns the nodes that share the slots, including this node while it is active. */
     Set<Integer> activeNodes();
 
-    /** Whether a node has stopped by plan or was deposed, under a registration that is not older than {@code brokerEpoch}. */
+    /** Whether a node was shut down or fenced, under {@code brokerEpoch} or a newer registration. */
     boolean hasLeft(int nodeId, long brokerEpoch);
 }

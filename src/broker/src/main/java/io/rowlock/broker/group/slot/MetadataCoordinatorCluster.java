@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The nodes as the cluster's metadata shows them. */
+/** A {@link CoordinatorCluster} backed by the metadata image. */
 public final class MetadataCoordinatorCluster implements CoordinatorCluster {
 
     private final int self;
@@ -20,22 +20,22 @@ public final class MetadataCoordinatorCluster implements CoordinatorCluster {
 
     /**
      * @param self this node
-     * @param image the newest
+     * @param image supplies the latest image
      * @param brokerEpoch of the latest registration of this process
-     * @param steady whether the node may judge others at this moment
-     * @param cutOff see {@link #isIsolated}
+     * @param steady see {@link #mayTakeExpiredSlots}
+     * @param isolated see {@link #isIsolated}
      */
     public MetadataCoordinatorCluster(
             int self,
             Supplier<MetadataImage> image,
             LongSupplier brokerEpoch,
             BooleanSupplier steady,
-            BooleanSupplier cutOff) {
+            BooleanSupplier isolated) {
         this.self = self;
         this.image = image;
         this.brokerEpoch = brokerEpoch;
         this.steady = steady;
-        this.isolated = cutOff;
+        this.isolated = isolated;
     }
 
     @Override

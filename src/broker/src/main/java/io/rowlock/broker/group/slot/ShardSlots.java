@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** The slots of a shard: which are held, and under which epochs. Changed by the owner alone; {@link #state} may be read by all. */
+/** The state and epoch of each slot of a shard. Only the owner changes it. {@link #state} is thread-safe. */
 public final class ShardSlots {
 
     private final Set<Integer> all;
     private final Map<Integer, Long> epochs = new HashMap<>();
     private final AtomicReferenceArray<SlotState> states = new AtomicReferenceArray<>(GroupSlots.COUNT);
 
-    /** @param all those of the shard, held or not */
+    /** @param all the shard's slots, held or not */
     public ShardSlots(Set<Integer> all) {
         this.all = Set.copyOf(all);
         for (int slot = 0; slot < GroupSlots.COUNT; slot++) {
@@ -57,10 +57,9 @@ public final class ShardSlots {
     }
 
     /**
-     * Takes over what the node holds now. A slot that somebody else may have held meanwhile, even if nobody noticed, has to be
-     * loaded as any other that is new.
+     * Applies the node's current grants. A slot that another node may have held in between is loaded again.
      *
-     * @return the slots that were held, or might have been, and are not or have not been throughout
+     * @return the slots that were or may have been held, and have not been held continuously
      */
     public Set<Integer> applyGrants(Map<Integer, SlotGrant> held) {
         Set<Integer> lost = new HashSet<>();

@@ -14,14 +14,14 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
 /**
- * How slots are to be spread over nodes: as evenly as can be, and with no more moves than that takes. Nodes that see the same
- * come to the same decision, so that no two want the same slot.
+ * Spreads the slots evenly over the nodes, with as few moves as possible. Nodes with the same view reach the same
+ * result, so they do not compete for a slot.
  */
 public final class SlotBalancer {
 
     private SlotBalancer() {}
 
-    /** How many slots each node is to have: those with the lowest ids one more, if they do not come out even. */
+    /** Returns each node's number of slots. The nodes with the lowest ids get the remainder. */
     public static Map<Integer, Integer> quotas(Set<Integer> nodes) {
         Map<Integer, Integer> shares = new HashMap<>();
         int extra = nodes.isEmpty() ? 0 : GroupSlots.COUNT % nodes.size();
@@ -32,11 +32,11 @@ public final class SlotBalancer {
     }
 
     /**
-     * The slots that {@code self} is to take of those that nobody serves and of what others have beyond their share; none if
-     * it is not among {@code active}, or has its share.
+     * Returns the slots for {@code self} to take, from the free slots and other nodes' excess. Returns none if it is
+     * not in {@code active} or has its quota.
      *
      * @param holders of all slots
-     * @param free whether a slot is served by nobody
+     * @param free whether no node serves a slot
      */
     static Set<Integer> slotsToTake(int self, Set<Integer> active, List<SlotHolder> holders, IntPredicate free) {
         Map<Integer, Integer> shares = quotas(active);

@@ -1,8 +1,6 @@
 package io.rowlock.broker.group.slot;
 
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
-import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.GroupShard;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.SlotGrant;
@@ -22,29 +20,43 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to it that the node has its share of the slots, and does one thing at a time for it. It acquires the node's own slots
- * at the start and anew after every failure of the store, so that no statement of which the node lost sight can change
- * anything after a later one. It looks a few times a second at who has which, and takes what is the node's to take. While
- * slots change hands no shard has a statement under way. Confined to its owner.
+ * Acquires and maintains this node's share of the slots, one step at a time. Confined to its owner.
+ *
+ *
+ * <p>It acquires the node's own slots at startup and again after each store failure. The new epochs fence any abandoned
+ * statement, which could otherwise overwrite a later one. It also polls the slot holders and takes the slots that this
+ * node should have. The shards have no statement in flight while they receive new grants.
  */
 public final class SlotManager {
 
-    private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
+    private static final System.Logger LOG = System.getLogger(SlotManager.class.getName());
 
-    /** Between two looks, unless the node is alone and has all slots. */
+    /** The poll interval. A single node that holds all slots does not poll. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** Between two looks whether the node is cut off, which takes seconds to tell. */
+    /** The interval of the isolation check. Detecting isolation takes seconds. */
     private static final Duration ISOLATION_CHECK_INTERVAL = Duration.ofMillis(500);
 
-    /** How long a stop waits until its slots are given back. */
+    /** How long a shutdown waits for the slots to be released. */
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A user of the slots that this node holds. All methods are thread-safe. */
+    public interface Shard {
+        /** Sends nothing more to the store until {@link #onSlotsGranted}. Runs {@code then} once no statement is in flight. */
+        void pause(Runnable then);
+
+        /** Applies the node's current grants and resumes. Slots that were not held continuously are loaded again. */
+        void onSlotsGranted(Map<Integer, SlotGrant> held);
+
+        /** Unloads the slots that the node no longer holds. Ignores those of other shards. */
+        void revokeSlots(Set<Integer> lost);
+    }
 
     private final GroupStore store;
     private final OwnerExecutor owner;
     private final Clock clock;
     private final SlotStoreClient client;
-    private final List<GroupShard> shards;
+    private final List<? extends Shard> shards;
     private final int nodeId;
     private final SlotSelector selector;
 
@@ -66,19 +78,19 @@ public final class SlotManager {
     private boolean pollRequested;
     private boolean releaseRequested;
     private boolean pollScheduled;
-    /** Whether slots were left out the last time because somebody was writing there. */
+    /** Whether the last attempt skipped slots that a write had locked. */
     private boolean waitForLocks;
 
     private int shardsToPause;
     private volatile List<SlotHolder> holders = List.of();
 
-    /** @param owner of this object; the shards have theirs */
+    /** @param owner the owner of this object; each shard has its own */
     public SlotManager(
             GroupStore store,
             OwnerExecutor owner,
             Clock clock,
             Scheduler scheduler,
-            List<GroupShard> shards,
+            List<? extends Shard> shards,
             int nodeId) {
         this.store = store;
         this.owner = owner;
@@ -90,9 +102,9 @@ public final class SlotManager {
     }
 
     /**
-     * Any thread.
+     * Thread-safe.
      *
-     * @return completes when there was nothing to take any more for the first time
+     * @return completes the first time that no slot is left to take
      */
     public CompletionStage<Void> start(CoordinatorCluster nodes) {
         owner.execute(() -> {
@@ -104,22 +116,19 @@ public final class SlotManager {
         return settled;
     }
 
-    /** Does not wait for the store, which may say nothing for long: that is when others take what is the node's. */
+    /** Drops all slots without calling the store. Other nodes take the slots exactly when this node cannot reach it. */
     private void dropSlotsIfIsolated(CoordinatorCluster nodes) {
         if (!held.isEmpty() && nodes.isIsolated()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Coordinates no groups until the store answers again: others may do so by now");
+                    "Unloading all groups until PostgreSQL is reachable again, because other nodes may have taken them over");
             drop(new HashSet<>(held.keySet()));
-            // A node that had all of them and was alone did not look any more.
+            // A single node that held all slots had stopped polling.
             requestPoll();
         }
     }
 
-    /**
-     * Takes nothing more and gives all slots back; completes when that is done, or takes too long. Goes on to look who has
-     * them. Any thread.
-     */
+    /** Releases all slots and takes no more. Completes when done or after a timeout. Polling continues. Thread-safe. */
     public CompletionStage<Void> release() {
         owner.execute(() -> {
             releaseRequested = true;
@@ -129,17 +138,17 @@ public final class SlotManager {
         return released;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public void close() {
         client.close();
     }
 
-    /** Who has each slot, as last seen; empty if nobody has looked yet. Any thread. */
+    /** Returns the slot holders of the last poll, or an empty list before the first. Thread-safe. */
     public List<SlotHolder> holders() {
         return holders;
     }
 
-    /** A shard's statement failed. Any thread. */
+    /** Handles a shard's failed statement. Thread-safe. */
     public void onStoreFailure(Throwable failure) {
         client.run(() -> {
             client.recordFailure(failure);
@@ -148,7 +157,7 @@ public final class SlotManager {
         });
     }
 
-    /** A shard lost slots to another node. Any thread. */
+    /** Handles slots that a shard lost to another node. Thread-safe. */
     public void onSlotsLost(Set<Integer> slots) {
         client.run(() -> {
             held.keySet().removeAll(slots);
@@ -156,7 +165,7 @@ public final class SlotManager {
         });
     }
 
-    /** Nodes came or went. Any thread. */
+    /** Polls after nodes joined or left. Thread-safe. */
     public void onNodesChanged() {
         client.run(this::requestPoll);
     }
@@ -191,7 +200,7 @@ public final class SlotManager {
         }
     }
 
-    /** Then nothing changes unless the metadata says so before. */
+    /** Whether this is the only node and holds all slots. Slots then move only after a metadata change. */
     private boolean isAlone(CoordinatorCluster nodes) {
         return held.size() == GroupSlots.COUNT && nodes.activeNodes().equals(Set.of(nodeId));
     }
@@ -201,7 +210,7 @@ public final class SlotManager {
         runNextStep();
     }
 
-    // What is the node's already
+    // Acquiring the node's own slots
 
     private void acquireSoon(CoordinatorCluster nodes) {
         boolean again =
@@ -245,7 +254,7 @@ public final class SlotManager {
         finishStep();
     }
 
-    // What is to be the node's
+    // Taking and releasing slots
 
     private void onPolled(CoordinatorCluster nodes, @Nullable List<SlotHolder> seen, @Nullable Throwable failure) {
         if (seen == null) {
@@ -272,7 +281,7 @@ public final class SlotManager {
         }
     }
 
-    /** Nodes that see things differently for a moment must not take the same slots from each other as fast as they can. */
+    /** Rate-limits takeovers, so that nodes with briefly different views do not fight over slots in a tight loop. */
     private boolean mayTake() {
         long now = clock.monotonicNanos();
         boolean may = !releaseRequested && (!takenOnce || now - takenAtNanos >= POLL_INTERVAL.toNanos());
@@ -283,7 +292,7 @@ public final class SlotManager {
         return may;
     }
 
-    /** Whether slots are the node's, or are so under an epoch, of which it has not heard. */
+    /** Whether the store assigns this node a slot or an epoch for which it has no grant. */
     private boolean hasUnknownGrant(List<SlotHolder> seen) {
         for (int slot = 0; slot < seen.size(); slot++) {
             SlotGrant grant = held.get(slot);
@@ -324,18 +333,22 @@ public final class SlotManager {
         });
     }
 
-    /** A shard's failure that came meanwhile asks for more than that. */
+    /** Grants the new slots, unless a shard failed meanwhile. All slots are then acquired again instead. */
     private void onTaken(Map<Integer, SlotGrant> grants) {
         if (acquireRequested) {
             finishStep();
             return;
         }
-        LOG.log(System.Logger.Level.INFO, "Takes over {0} of {1} slots of groups", grants.size(), GroupSlots.COUNT);
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Took over {0} of the {1} group coordinator slots",
+                grants.size(),
+                GroupSlots.COUNT);
         held.putAll(grants);
         grant();
     }
 
-    /** Somebody holds such a slot for long, which says nothing about the store. */
+    /** Whether another transaction locked a slot for too long, which is not a store outage. */
     private static boolean isTimeout(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof StatementTimedOutException;

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Which slots a node is to take, by what it sees of them time and again. Confined to the owner. */
+/** Selects the slots that this node should take, from successive polls of the slot holders. Confined to the owner. */
 public final class SlotSelector {
 
-    /** A slot that nobody has served for so long is taken by anyone, since whoever was to have it may not be ready for long. */
+    /**
+     * Any node takes a slot that has been free for this long, because the node that should take it may not be ready.
+     */
     public static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(1);
 
     private record Free(long epoch, long sinceNanos) {}
@@ -30,16 +32,16 @@ public final class SlotSelector {
     /**
      * The slots to take, with the epochs that were seen.
      *
-     * @param seen all slots
+     * @param seen the holders of all slots
      */
     Map<Integer, Long> slotsToTake(CoordinatorCluster cluster, List<SlotHolder> seen) {
         Set<Integer> active = cluster.activeNodes();
         boolean steady = cluster.mayTakeExpiredSlots();
         IntPredicate free = slot -> isFree(cluster, steady, seen.get(slot));
         Set<Integer> slots = new HashSet<>(SlotBalancer.slotsToTake(self, active, seen, free));
-        Set<Integer> neglected = orphaned(seen, free);
+        Set<Integer> orphaned = orphaned(seen, free);
         if (active.contains(self)) {
-            slots.addAll(neglected);
+            slots.addAll(orphaned);
         }
         Map<Integer, Long> wanted = new HashMap<>();
         slots.forEach(slot -> wanted.put(slot, seen.get(slot).epoch()));
@@ -55,7 +57,7 @@ public final class SlotSelector {
 
     private Set<Integer> orphaned(List<SlotHolder> seen, IntPredicate free) {
         long now = clock.monotonicNanos();
-        Set<Integer> neglected = new HashSet<>();
+        Set<Integer> orphaned = new HashSet<>();
         for (int slot = 0; slot < seen.size(); slot++) {
             long epoch = seen.get(slot).epoch();
             Free known = freeSlots.get(slot);
@@ -64,9 +66,9 @@ public final class SlotSelector {
             } else if (known == null || known.epoch() != epoch) {
                 freeSlots.put(slot, new Free(epoch, now));
             } else if (now - known.sinceNanos() >= ORPHAN_TIMEOUT.toNanos()) {
-                neglected.add(slot);
+                orphaned.add(slot);
             }
         }
-        return neglected;
+        return orphaned;
     }
 }

@@ -2,21 +2,21 @@ package io.rowlock.broker.group.slot;
 
 import io.rowlock.protocol.ErrorCode;
 
-/** How a coordinator stands to a hash slot. */
+/** The state of a slot on this coordinator. */
 public enum SlotState {
-    /** It is not known yet whose it is, or its groups are being loaded. */
+    /** The holder is not known yet, or the groups are loading. */
     LOADING(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS),
     HELD(ErrorCode.NONE),
-    /** Another node's. */
+    /** This node does not hold the slot. */
     NOT_HELD(ErrorCode.NOT_COORDINATOR);
 
     private final ErrorCode error;
 
-    SlotState(ErrorCode refusal) {
-        this.error = refusal;
+    SlotState(ErrorCode error) {
+        this.error = error;
     }
 
-    /** What a request is told that concerns a group of the slot; NONE if it is served. */
+    /** Returns the error for requests to the slot's groups, or NONE if they are served. */
     public ErrorCode error() {
         return error;
     }

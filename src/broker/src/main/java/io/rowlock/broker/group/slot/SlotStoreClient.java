@@ -1,8 +1,7 @@
 package io.rowlock.broker.group.slot;
 
 import io.rowlock.broker.cluster.store.OutageLogger;
-import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.effects.Guarded;
+import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
@@ -13,25 +12,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** How {@link SlotManager} reaches the store and time, always to come back on its owner; tells the log when the store fails. */
+/** Runs the store calls and timers of {@link SlotManager}, with all callbacks on its owner. Logs store outages. */
 final class SlotStoreClient {
 
-    /** How a question ended; a failure, if there is no answer. */
+    /** Receives either the result or the failure of a call. */
     interface Outcome<T> {
-        void of(@Nullable T answer, @Nullable Throwable failure);
+        void of(@Nullable T result, @Nullable Throwable failure);
     }
 
-    private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
+    private static final System.Logger LOG = System.getLogger(SlotStoreClient.class.getName());
 
     /** The pauses between attempts to acquire slots. */
     static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
-    /** A failure so soon after a success says that the store does not work yet. */
+    /** A failure within this time after a success belongs to the same outage. */
     static final Duration RECOVERY_PERIOD = BACKOFF.max().multipliedBy(2);
 
     private final OwnerExecutor owner;
     private final Scheduler scheduler;
     private final OutageLogger outage;
-    /** Since the last outage ended. */
+    /** The failures since the last outage ended. */
     private long failures;
 
     private volatile boolean closed;
@@ -39,19 +38,22 @@ final class SlotStoreClient {
     SlotStoreClient(OwnerExecutor owner, Clock clock, Scheduler scheduler) {
         this.owner = owner;
         this.scheduler = scheduler;
-        this.outage = new OutageLogger(clock, LOG, "The store of groups and committed offsets");
+        this.outage = new OutageLogger(clock, LOG, "Accessing the group store");
     }
 
-    <T> void call(Supplier<CompletionStage<T>> question, Outcome<T> outcome) {
-        Guarded.ask(question).whenComplete((answer, failure) -> run(() -> outcome.of(answer, failure)));
+    <T> void call(Supplier<CompletionStage<T>> call, Outcome<T> outcome) {
+        StoreCalls.call(call).whenComplete((result, failure) -> run(() -> outcome.of(result, failure)));
     }
 
-    /** As {@link #run}, later. */
+    /** Like {@link #run}, after a delay. */
     void schedule(Duration delay, Runnable task) {
         scheduler.schedule(delay, () -> run(task));
     }
 
-    /** Runs {@code task} on the owner in each {@code period} in which {@code due} holds, until this is closed; {@code due} is asked on any thread. */
+    /**
+     * Checks {@code due} once per {@code period}, on any thread, until this is closed. Runs {@code task} on the owner
+     * each time it is true.
+     */
     void checkPeriodically(Duration period, BooleanSupplier due, Runnable task) {
         if (!closed) {
             scheduler.scheduleAligned(period, () -> {
@@ -63,7 +65,7 @@ final class SlotStoreClient {
         }
     }
 
-    /** Runs {@code task} on the owner, which may be gone once this is closed. Any thread. */
+    /** Runs {@code task} on the owner. Does nothing after {@link #close}, when the owner may be gone. Thread-safe. */
     void run(Runnable task) {
         if (!closed) {
             owner.execute(task);
@@ -77,7 +79,7 @@ final class SlotStoreClient {
         }
     }
 
-    /** That slots can be acquired does not say that the store takes what it did not take before: that shows soon. */
+    /** Ends the outage if no failure follows soon. A successful slot call does not prove that writes work again. */
     void recordSuccess() {
         long known = failures;
         if (known > 0) {
@@ -90,12 +92,12 @@ final class SlotStoreClient {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void close() {
         closed = true;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     boolean isClosed() {
         return closed;
     }

@@ -1,4 +1,4 @@
-/** TODO */
+/** Distributes the coordinator slots over the nodes, and tracks the slots that this node holds. */
 @NullMarked
 package io.rowlock.broker.group.slot;
 

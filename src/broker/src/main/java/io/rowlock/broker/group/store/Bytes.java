@@ -13,12 +13,12 @@ public final class Bytes {
         this.content = content;
     }
 
-    /** The caller gives {@code content} away. */
+    /** Takes ownership of {@code content}. */
     public static Bytes of(byte[] content) {
         return content.length == 0 ? EMPTY : new Bytes(content);
     }
 
-    /** Not to be changed. */
+    /** Returns the backing array, which the caller must not modify. */
     public byte[] array() {
         return content;
     }

@@ -1,16 +1,16 @@
 package io.rowlock.broker.group.store;
 
-/** Where a classic group is in its life, with the name under which clients and operators know it (KIP-518). */
+/** The state of a classic group, with the name that clients and operators see (KIP-518). */
 public enum ClassicGroupState {
-    /** No members; perhaps committed offsets. */
+    /** The group has no members, but may have committed offsets. */
     EMPTY("Empty"),
-    /** A rebalance has begun: members are asked to join again. */
+    /** A rebalance has started, and the members must rejoin. */
     PREPARING_REBALANCE("PreparingRebalance"),
     /** All have joined the new generation and wait for the leader's assignment. */
     COMPLETING_REBALANCE("CompletingRebalance"),
     /** Every member has its assignment. */
     STABLE("Stable"),
-    /** Deleted: nothing happens here any more. */
+    /** The group was deleted or unloaded. */
     DEAD("Dead");
 
     private final String displayName;
@@ -19,7 +19,7 @@ public enum ClassicGroupState {
         this.displayName = displayName;
     }
 
-    /** As in DescribeGroups and ListGroups, and in the store. */
+    /** Returns the name used in DescribeGroups, ListGroups and the store. */
     public String displayName() {
         return displayName;
     }

@@ -5,17 +5,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which committed offsets of a group are asked for.
+ * A query for the committed offsets of one group.
  *
- * @param topicIds of these topics all partitions; null for everything that the group has committed
- * @param offsetsMax how many offsets that may be, as far as can be told; it decides how many questions go together
+ * @param topicIds selects all partitions of these topics; null selects all offsets of the group
+ * @param offsetsMax the estimated maximum number of results, which limits how many queries share a statement
  */
 public record CommittedOffsetQuery(String groupId, @Nullable Set<UUID> topicIds, int offsetsMax) {
 
-    /** What everything that a group has committed counts for: much, because nobody knows. */
+    /** The estimate for all offsets of a group. It is high because the number is unknown. */
     public static final int ALL = 1_000;
 
-    /** Where nobody knows how many partitions topics have. */
+    /** Creates a query for topics whose partition counts are unknown. */
     public CommittedOffsetQuery(String groupId, @Nullable Set<UUID> topicIds) {
         this(groupId, topicIds, topicIds == null ? ALL : topicIds.size());
     }

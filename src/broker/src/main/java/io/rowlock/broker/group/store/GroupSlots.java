@@ -1,14 +1,17 @@
 package io.rowlock.broker.group.store;
 
-/** The hash slots over which a cluster's groups are spread; each has one coordinator at a time. */
+/**
+ * Maps groups to hash slots. A slot has one coordinator at a time, like a partition of Kafka's
+ * {@code __consumer_offsets}.
+ */
 public final class GroupSlots {
 
-    /** How many there are: a property of the data in PostgreSQL, the same for all nodes and for ever. */
+    /** The number of slots. It is part of the stored format and must never change. */
     public static final int COUNT = 64;
 
     private GroupSlots() {}
 
-    /** The slot of a group, 0 to {@link #COUNT} - 1: by Java's string hash, which its language specification fixes. */
+    /** Returns the slot of a group, from 0 to {@link #COUNT} - 1. The Java specification fixes the string hash. */
     public static int of(String groupId) {
         return Math.floorMod(groupId.hashCode(), COUNT);
     }

@@ -5,14 +5,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group as it is kept: all that a coordinator must know to go on where another one ended, or the same one before a restart.
+ * The persisted state of a group: everything that a coordinator needs after a failover or a restart.
  *
- * @param protocolType what its members are, "consumer" for consumers; null for a group that never had members
+ * @param protocolType "consumer" for consumers; null if the group never had members
  * @param generation raised with every completed rebalance; 0 before the first
  * @param protocol the assignor chosen for this generation, or null
- * @param leader member id of the member that assigns, or null
- * @param subscribedTopics names of the topics that the members of a consumer group consume; null where that cannot be told, as
- *     with other protocol types
+ * @param leader member id of the group leader, or null
+ * @param subscribedTopics names of the topics that the members subscribe to; null if unknown, as for other protocol
+ *     types
  */
 public record GroupSnapshot(
         String groupId,

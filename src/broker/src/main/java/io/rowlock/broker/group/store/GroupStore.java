@@ -1,84 +1,107 @@
 package io.rowlock.broker.group.store;
 
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where groups and committed offsets are kept: PostgreSQL in a running node, memory in tests. Every method is one
- * transaction; when its stage completes, what it returns is committed.
+ * Persists groups and committed offsets, in PostgreSQL or in memory. Each method is one transaction unless it says
+ * otherwise, and has committed when its stage completes.
  *
- * <p>Who writes names the slots concerned with the epochs under which it holds them ({@code held}). The transaction locks
- * these slots in share mode for as long as it lasts, and whoever takes or releases a slot changes its epoch: so a coordinator that
- * lost a slot, or a statement of which its own coordinator has lost sight, changes nothing there any more. Writes return
- * the slots of {@code held} that are no longer held under that epoch; what concerned those was not written, all else was. A group whose
- * slot is not among {@code held} is a defect of the caller, and so is an id or a text that cannot be kept: {@link
- * GroupWriteValidator#isValidGroupId} and {@link GroupWriteValidator#isText} tell whoever hears one from a client. Either fails with {@link
- * IllegalArgumentException}, and nothing is written.
  *
- * <p>Thread-safe, never blocks. A stage that fails with {@link io.rowlock.broker.cluster.store.MetadataUnavailableException} says
- * nothing about the outcome, and its transaction may even still be under way: whoever goes on writing acquires the slots
- * anew before, which ends it. Any other failure is a defect.
+ * <p>Slot epochs fence writes. A writer passes the affected slots with the epochs under which it holds them
+ * ({@code held}). The transaction locks these slots in share mode, and taking or releasing a slot changes its epoch. So
+ * neither a former coordinator nor an abandoned statement can change a slot. A write returns the slots of {@code held}
+ * that are no longer held under that epoch. It skips the changes to those slots and applies all others.
+ *
+ *
+ * <p>A write fails with {@link IllegalArgumentException} and changes nothing if a group's slot is not in {@code held},
+ * or if its id fails {@link GroupWriteValidator#isValidGroupId}.
+ *
+ *
+ * <p>Thread-safe and non-blocking. After a {@link MetadataUnavailableException} the outcome is unknown, and the
+ * transaction may still be running. The caller must acquire its slots again before the next write, which fences that
+ * transaction. A {@link StatementTimedOutException} means that the statement was rolled back. Any other failure is a
+ * bug.
  */
 public interface GroupStore {
 
-    /** Who has each slot now, by their numbers. Cheap: asked a few times a second. */
+    /**
+     * Returns the holder of each slot, indexed by slot. It must be cheap, because nodes poll it several times a second.
+     */
     CompletionStage<List<SlotHolder>> slotHolders();
 
     /**
-     * Takes anew the slots that are the node's, those of an earlier process of it included. Each gets an epoch that it never
-     * had before; transactions that still hold such a slot are waited for. Completes with all slots that this process, which
-     * its broker epoch names, holds now, and since when without anybody between: that survives calls whose answers were lost.
-     * Safe to repeat. Takes nothing if {@code brokerEpoch} is no longer the node's, was deposed or
-     * has stopped; a node that is about to stop serves as before.
+     * Acquires the node's own slots again, including those of its earlier processes. Each slot gets a new epoch, after
+     * the transactions that lock it have ended. Completes with all slots that the process with {@code brokerEpoch} now
+     * holds. {@link SlotGrant#since} stays correct even if the result of an earlier call was lost, so the call is safe
+     * to repeat.
+     *
+     *
+     * <p>Acquires nothing if {@code brokerEpoch} is stale, fenced or stopped. A node in controlled shutdown still
+     * acquires its slots.
      */
     CompletionStage<Map<Integer, SlotGrant>> acquireSlots(int nodeId, long brokerEpoch);
 
     /**
-     * Takes slots whoever has them, as {@link #acquireSlots} takes the node's own, but only those that nobody has taken or
-     * given back since they were seen. Completes with those taken.
+     * Takes slots from any holder, like {@link #acquireSlots}, but only those whose epoch is unchanged since they were
+     * seen. Completes with the slots taken.
      *
      * @param seen the slots wanted, with the epochs that {@link #slotHolders} showed
-     * @param patient whether transactions that hold such a slot are waited for; otherwise these slots are left out
+     * @param waitForLocks whether to wait for transactions that lock such a slot; otherwise the slot is skipped
      */
     CompletionStage<Map<Integer, SlotGrant>> takeSlots(
-            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean patient);
+            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks);
 
     /**
-     * Gives slots back, so that another node takes them at once; those that are not held under that epoch (any more) stay as
-     * they are. Completes with those given back.
+     * Releases slots, so that other nodes can take them at once. Skips those not held under the given epoch. Completes
+     * with the slots released.
      */
     CompletionStage<Set<Integer>> releaseSlots(Map<Integer, Long> held);
 
-    /** All groups of some slots. Each slot may be read in a transaction of its own. */
+    /** Loads all groups of the slots. Each slot may be read in its own transaction. */
     CompletionStage<List<GroupSnapshot>> loadGroups(Set<Integer> slots);
 
-    /** Keeps each group as it is given, members included and in this order, whether the store knew it or not. No group stands twice in the list. */
+    /** Inserts or replaces each group, with its members in the given order. The list must not contain a group twice. */
     CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> groups);
 
     /**
-     * Keeps committed offsets in the order given: of several for the same partition of a group, the last wins. A group that the
-     * store does not know becomes one without members. An offset of a topic that no longer exists is left out, which the answer tells.
+     * Persists offsets. The last commit for a group and partition wins. An unknown group is created without members.
+     * Offsets of deleted topics are skipped and reported in the result.
      */
-    CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits);
+    CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits);
 
-    /** The committed offsets of each query, in the order of the queries; without those of topics that no longer exist. */
+    /** Returns the offsets for each query, in query order. Offsets of deleted topics are omitted. */
     CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<CommittedOffsetQuery> queries);
 
-    /** Forgets committed offsets; what was not there does not matter. */
+    /** Deletes committed offsets. Ignores those that do not exist. */
     CompletionStage<Set<Integer>> deleteOffsets(Map<Integer, Long> held, List<OffsetKey> offsets);
 
-    /** Forgets groups with all their committed offsets; those that are not there do not matter. */
+    /** Deletes groups with their offsets. Ignores those that do not exist. */
     CompletionStage<Set<Integer>> deleteGroups(Map<Integer, Long> held, Set<String> groupIds);
 
     /**
-     * Forgets committed offsets that nobody came back for, and then the groups that have neither members nor offsets left;
-     * completes with the ids of these groups. Goes slot by slot, each a transaction or two, so that writes wait for little. An offset has expired {@code retention} after it was committed, or after the
-     * time that its commit asked for; where the group uses a protocol type and has no members, not before it has been empty
-     * for as long; where it has members, only if it is stable and they do not subscribe to the topic (KIP-211).
-     * A store may limit the offsets that one call deletes, and leave the rest to the next call.
+     * Deletes expired offsets, and then the groups with neither members nor offsets. Completes with the ids of those
+     * groups. Each slot takes 1 or 2 transactions, so that writes wait only briefly. A store may limit the offsets that
+     * one call deletes, and leave the rest to the next call.
+     *
+     *
+     * <p>An offset expires {@code retention} after its commit, unless the commit gave its own retention (KIP-211). An
+     * empty group with a protocol type must also have been empty for that long. A group with members must be stable and
+     * not subscribe to the topic.
      */
     CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention);
+
+    /**
+     * The result of {@link #commitOffsets}.
+     *
+     * @param lostSlots slots that are no longer held; their offsets were not persisted
+     * @param missingTopics ids of topics that do not exist; only their offsets were skipped
+     */
+    record CommitResult(Set<Integer> lostSlots, Set<UUID> missingTopics) {}
 }

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What every {@link GroupStore} asks of what it is given to write. */
+/** Validates the arguments of {@link GroupStore} writes, for all implementations. */
 public final class GroupWriteValidator {
 
-    /** Of a group's id in UTF-8: what fits into an index. */
+    /** The maximum size of a group id in UTF-8, so that it fits into a PostgreSQL index entry. */
     public static final int GROUP_ID_BYTES_MAX = 2_000;
 
     private static final int CHAR_BYTES_MAX = 3;
@@ -26,15 +26,12 @@ public final class GroupWriteValidator {
                 || stored.getBytes(StandardCharsets.UTF_8).length <= GROUP_ID_BYTES_MAX;
     }
 
-    /** Throws {@link IllegalArgumentException} unless these groups can be kept under the slots of {@code held}. */
+    /** Applies {@link #checkGroup} to each group. */
     public static void checkGroups(Map<Integer, Long> held, List<GroupSnapshot> groups) {
         groups.forEach(group -> checkGroup(held, group.groupId()));
     }
 
-    /**
-     * What is left of a batch of commits when of several for the same key only the last counts. Throws {@link
-     * IllegalArgumentException} unless they can be kept under the slots of {@code held}.
-     */
+    /** Returns the last commit for each key. Applies {@link #checkGroup} to each commit. */
     public static Collection<OffsetCommit> lastPerKey(Map<Integer, Long> held, List<OffsetCommit> commits) {
         Map<OffsetKey, OffsetCommit> last = new LinkedHashMap<>(commits.size() * 2);
         for (OffsetCommit commit : commits) {
@@ -44,15 +41,15 @@ public final class GroupWriteValidator {
         return last.values();
     }
 
-    /** Throws {@link IllegalArgumentException} unless the group's slot is among {@code held} and its id can be kept. */
+    /** Throws {@link IllegalArgumentException} unless the group's id is valid and its slot is in {@code held}. */
     public static void checkGroup(Map<Integer, Long> held, String groupId) {
         if (!isValidGroupId(groupId)) {
-            throw new IllegalArgumentException("A group's id has at most " + GROUP_ID_BYTES_MAX
-                    + " bytes; this one has " + groupId.length() + " characters: '" + groupId + "'");
+            throw new IllegalArgumentException("Group id '" + groupId + "' (" + groupId.length()
+                    + " characters) exceeds the limit of " + GROUP_ID_BYTES_MAX + " bytes");
         }
         if (!held.containsKey(GroupSlots.of(groupId))) {
             throw new IllegalArgumentException("Slot " + GroupSlots.of(groupId) + " of group '" + groupId
-                    + "' is not among those under which it is written");
+                    + "' is not among the held slots of this write");
         }
     }
 }

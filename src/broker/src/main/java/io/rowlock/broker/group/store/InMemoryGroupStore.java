@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's groups in the memory of one process, for tests and for brokers embedded into them: every promise of {@link
- * GroupStore} but durability. Nodes of the same process share one instance. Answers at once, on the caller's thread.
+ * A {@link GroupStore} in memory, for tests and embedded brokers. It meets the whole contract except durability. The
+ * nodes of one process share an instance. Calls complete at once, on the caller's thread.
  */
 public final class InMemoryGroupStore implements GroupStore {
 
@@ -41,7 +41,7 @@ public final class InMemoryGroupStore implements GroupStore {
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
     private long lastEpoch;
 
-    /** @param metadata of the same cluster: it knows which topics exist and which nodes are alive */
+    /** @param metadata the same cluster's metadata, which says which topics exist and which nodes are alive */
     public InMemoryGroupStore(InMemoryMetadataStore metadata, Clock clock) {
         this.metadata = metadata;
         this.clock = clock;
@@ -58,8 +58,8 @@ public final class InMemoryGroupStore implements GroupStore {
         if (slot == null) {
             return new SlotHolder(SlotHolder.NO_NODE, 0, 0, false);
         }
-        boolean lapsed = slot.nodeId() != SlotHolder.NO_NODE && !metadata.isAlive(slot.nodeId());
-        return new SlotHolder(slot.nodeId(), slot.brokerEpoch(), slot.grant().epoch(), lapsed);
+        boolean leaseExpired = slot.nodeId() != SlotHolder.NO_NODE && !metadata.isAlive(slot.nodeId());
+        return new SlotHolder(slot.nodeId(), slot.brokerEpoch(), slot.grant().epoch(), leaseExpired);
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class InMemoryGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> takeSlots(
-            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean patient) {
+            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks) {
         return inTransaction(() -> take(
                 nodeId,
                 brokerEpoch,
@@ -141,7 +141,7 @@ public final class InMemoryGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<CommitBatchResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+    public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
         return inTransaction(() -> {
             Set<Integer> lost = lost(held);
             Set<UUID> missing = new HashSet<>();
@@ -150,7 +150,7 @@ public final class InMemoryGroupStore implements GroupStore {
                     missing.add(commit.key().topicId());
                 }
             }
-            return new CommitBatchResult(lost, missing);
+            return new CommitResult(lost, missing);
         });
     }
 
@@ -177,8 +177,9 @@ public final class InMemoryGroupStore implements GroupStore {
 
     private List<CommittedOffset> fetch(CommittedOffsetQuery query) {
         List<CommittedOffset> found = new ArrayList<>();
-        for (StoredOffset kept : offsets.getOrDefault(query.groupId(), Map.of()).values()) {
-            CommittedOffset offset = kept.offset();
+        for (StoredOffset stored :
+                offsets.getOrDefault(query.groupId(), Map.of()).values()) {
+            CommittedOffset offset = stored.offset();
             boolean wanted = query.topicIds() == null || query.topicIds().contains(offset.topicId());
             if (wanted && metadata.topicName(offset.topicId()) != null) {
                 found.add(offset);
@@ -220,7 +221,7 @@ public final class InMemoryGroupStore implements GroupStore {
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return inTransaction(() -> {
             Set<Integer> lost = lost(held);
-            Set<String> forgotten = new HashSet<>();
+            Set<String> deleted = new HashSet<>();
             for (Group group : List.copyOf(groups.values())) {
                 String id = group.snapshot().groupId();
                 int slot = GroupSlots.of(id);
@@ -228,25 +229,25 @@ public final class InMemoryGroupStore implements GroupStore {
                     continue;
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
-                ofGroup.values().removeIf(kept -> hasExpired(group, kept, retention));
+                ofGroup.values().removeIf(stored -> hasExpired(group, stored, retention));
                 if (ofGroup.isEmpty() && group.snapshot().phase() == ClassicGroupState.EMPTY) {
                     groups.remove(id);
                     offsets.remove(id);
-                    forgotten.add(id);
+                    deleted.add(id);
                 }
             }
-            return forgotten;
+            return deleted;
         });
     }
 
-    private boolean hasExpired(Group group, StoredOffset kept, Duration nodesRetention) {
-        String topic = metadata.topicName(kept.offset().topicId());
+    private boolean hasExpired(Group group, StoredOffset stored, Duration nodesRetention) {
+        String topic = metadata.topicName(stored.offset().topicId());
         if (topic == null) {
             return true;
         }
-        Duration retention = kept.retention() == null ? nodesRetention : kept.retention();
+        Duration retention = stored.retention() == null ? nodesRetention : stored.retention();
         GroupSnapshot snapshot = group.snapshot();
-        return hasElapsed(kept.committedAtNanos(), retention)
+        return hasElapsed(stored.committedAtNanos(), retention)
                 && switch (snapshot.phase()) {
                     case EMPTY -> snapshot.protocolType() == null || hasElapsed(group.phaseSinceNanos(), retention);
                     case STABLE ->
@@ -271,7 +272,7 @@ public final class InMemoryGroupStore implements GroupStore {
         return lost;
     }
 
-    /** One transaction: alone with the state. */
+    /** Runs a transaction with exclusive access to the state. */
     private <T> CompletionStage<T> inTransaction(Supplier<T> transaction) {
         try {
             synchronized (this) {

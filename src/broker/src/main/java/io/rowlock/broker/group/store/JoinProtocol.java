@@ -1,9 +1,9 @@
 package io.rowlock.broker.group.store;
 
 /**
- * One way in which a member can be assigned its share.
+ * An assignment protocol that a member supports.
  *
  * @param name of the assignor
- * @param metadata opaque to the coordinator but for the topics in a consumer's subscription
+ * @param metadata opaque to the coordinator, except for the topics of a consumer's subscription
  */
 public record JoinProtocol(String name, Bytes metadata) {}

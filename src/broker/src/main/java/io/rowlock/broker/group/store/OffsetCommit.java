@@ -4,12 +4,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An offset to be kept for a group.
+ * An offset to persist for a group.
  *
- * @param offset of the next record to consume; any number, as clients commit -2 and -1 to mean the beginning and the end
+ * @param offset of the next record to consume; any number, as clients commit -2 and -1 to mean the beginning and the
+ *     end
  * @param leaderEpoch of the last record consumed, or -1 if the client does not know it (KIP-320)
  * @param metadata as the client gave it; empty if it gave none
- * @param retention for how long the client wants it kept (OffsetCommit versions 2 to 4), or null for the node's own rule
+ * @param retention requested by the client (OffsetCommit versions 2 to 4), or null for the broker setting
  */
 public record OffsetCommit(
         OffsetKey key,

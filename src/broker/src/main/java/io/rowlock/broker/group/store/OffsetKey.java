@@ -2,5 +2,5 @@ package io.rowlock.broker.group.store;
 
 import java.util.UUID;
 
-/** One partition, as one group consumes it. */
+/** The key of a committed offset: a group and a partition. */
 public record OffsetKey(String groupId, UUID topicId, int partition) {}

@@ -4,20 +4,20 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A slot as a node holds it.
+ * A node's hold on a slot.
  *
  * @param epoch under which the node writes from now on
- * @param since the epoch under which this process of the node took it from somebody else, or as the first one: whoever holds
- *     it under an epoch that is not below has seen everything that was written there
+ * @param since the epoch from which this process has held the slot continuously. If it held the slot under that epoch
+ *     or a later one, it has seen every write since.
  */
 public record SlotGrant(long epoch, long since) {
 
-    /** Whether nobody else can have held the slot since it was granted under {@code earlier} to the same process. */
+    /** Whether this process has held the slot continuously since the epoch {@code earlier}. */
     public boolean continues(long earlier) {
         return since <= earlier;
     }
 
-    /** What writes name: the slots with their epochs. */
+    /** Returns the epoch of each slot, as the store's write methods take them. */
     public static Map<Integer, Long> epochs(Map<Integer, SlotGrant> grants) {
         return grants.entrySet().stream()
                 .collect(Collectors.toMap(

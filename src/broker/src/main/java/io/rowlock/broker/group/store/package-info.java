@@ -1,4 +1,4 @@
-/** TODO */
+/** The contract of the group store, its data types, and its in-memory implementation. */
 @NullMarked
 package io.rowlock.broker.group.store;
 

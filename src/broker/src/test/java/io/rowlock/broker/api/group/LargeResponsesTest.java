@@ -45,13 +45,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What small requests can make of large groups. */
+/** Tests the size limits on responses to small requests about large groups. */
 class LargeResponsesTest {
 
     private static final short LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code();
     private static final UUID TOPIC = new UUID(5, 5);
     private static final MemberClaim STRANGER = new MemberClaim("", null, -1);
-    /** Four of these, and what comes with them, are more than an answer has room for. */
+    /** 4 of these, with their overhead, exceed the response budget. */
     private static final int LARGE = (int) (ResponseSizeBudget.BYTES_MAX / 4);
 
     private final ManualTime time = new ManualTime();
@@ -141,7 +141,7 @@ class LargeResponsesTest {
     }
 
     @Test
-    void aGroupIsDescribedOnceHoweverOftenItIsAskedFor() {
+    void aRepeatedGroupIsDescribedOnce() {
         commit("a", "");
         commit("b", "");
         assertThat(describe(List.of("a", "b", "a", "none", "a", "none")))
@@ -150,7 +150,7 @@ class LargeResponsesTest {
     }
 
     @Test
-    void groupsThatAnAnswerHasNoRoomForAreToBeAskedForAgain() {
+    void groupsBeyondTheBudgetGetARetriableError() {
         List<String> groups = List.of("a", "b", "c", "d", "e");
         groups.forEach(this::assign);
         assertThat(describe(groups))
@@ -165,7 +165,7 @@ class LargeResponsesTest {
     }
 
     @Test
-    void offsetsAreFetchedOnceHoweverOftenTheyAreAskedFor() {
+    void repeatedOffsetsAreFetchedOnce() {
         commit("a", "text");
         assertThat(fetch(Collections.nCopies(5, all("a")))).hasSize(1);
         OffsetFetchRequestTopics often =
@@ -181,7 +181,7 @@ class LargeResponsesTest {
     }
 
     @Test
-    void offsetsThatAnAnswerHasNoRoomForAreToBeAskedForAgain() {
+    void offsetsBeyondTheBudgetGetARetriableError() {
         String text = "x".repeat(Short.MAX_VALUE);
         int each = text.length() + OffsetFetchHandler.OFFSET_BYTES;
         int room = (int) ((ResponseSizeBudget.BYTES_MAX - 1) / each) + 1;

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where versions put an error that concerns a whole group, and what a client may ask for about an offset. */
+/** Tests where each version reports a group-level error, and the options of an offset commit. */
 class OffsetHandlersTest {
 
     private static final short LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code();
@@ -87,7 +87,7 @@ class OffsetHandlersTest {
         return new TestContext((short) version, "client", time);
     }
 
-    /** The answer, when everything that follows from the request has happened. */
+    /** Returns the response, after all tasks that the request caused have run. */
     private OffsetCommitResponse commit(int version, long retentionMs) {
         return commit(version, retentionMs, metadata.image());
     }
@@ -132,13 +132,13 @@ class OffsetHandlersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 9, 10})
-    void aCommitThatIsRefusedAsAWholeSaysSoForEachPartition(int version) {
+    void aRejectedCommitFailsEachPartition(int version) {
         assertThat(commit(version, -1).topics().get(0).partitions().get(0).errorCode())
                 .isEqualTo(LOADING);
     }
 
     @Test
-    void aFetchSaysItWhereItsVersionHasRoomForIt() {
+    void aFetchErrorIsPlacedAccordingToTheVersion() {
         OffsetFetchResponse first = fetch(1);
         assertThat(first.topics().get(0).partitions().get(0).errorCode()).isEqualTo(LOADING);
         assertThat(first.topics().get(0).partitions().get(0).committedOffset()).isEqualTo(-1);
@@ -150,9 +150,9 @@ class OffsetHandlersTest {
         assertThat(batched.groups().get(0).topics()).isEmpty();
     }
 
-    /** Java clients know no other errors there that they could wait for. */
+    /** Java clients retry no other errors here. */
     @Test
-    void whoCannotBeServedNowHearsWhatLetsHimGoOn() {
+    void coordinatorErrorsAreMappedToErrorsThatClientsRetry() {
         var synced = connection(0)
                 .start(
                         new SyncGroupHandler(coordinator),
@@ -166,7 +166,7 @@ class OffsetHandlersTest {
     }
 
     @Test
-    void aDeletionIsRefusedAsAWhole() {
+    void aRejectedDeletionHasATopLevelError() {
         OffsetDeleteRequest request = new OffsetDeleteRequest().setGroupId("g");
         var answers = connection(0).start(new OffsetDeleteHandler(coordinator, metadata::image), request);
         owner.runAll();
@@ -241,14 +241,16 @@ class OffsetHandlersTest {
         assertThat(answer.port()).isEqualTo(-1);
     }
 
-    /** librdkafka takes the first for final, and nothing else that would fit; all others, from version 4 on, take the second so. */
+    /**
+     * librdkafka treats only the first error as fatal. All other clients, from version 4, treat the second as fatal.
+     */
     @ParameterizedTest
     @CsvSource({
         "1, TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
         "3, TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
         "4, UNSUPPORTED_VERSION"
     })
-    void aCoordinatorOfTransactionsIsRefusedForGood(int version, ErrorCode error) {
+    void aTransactionCoordinatorLookupFailsWithoutRetry(int version, ErrorCode error) {
         FindCoordinatorRequest request =
                 new FindCoordinatorRequest().setKeyType((byte) 1).setKey("t").setCoordinatorKeys(List.of("t"));
         FindCoordinatorResponse answer =
@@ -258,7 +260,7 @@ class OffsetHandlersTest {
         assertThat(code).isEqualTo(error.code());
     }
 
-    /** Another coordinator had heard of it, and kept an offset. */
+    /** Another coordinator knew the topic and committed an offset. */
     @Test
     void aFetchWaitsForTheNameOfATopicThatIsNew() {
         CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
@@ -279,10 +281,10 @@ class OffsetHandlersTest {
                 .isEqualTo(3);
     }
 
-    /** By another node, which this one has not heard of yet. */
+    /** Another node deleted it, and this node's metadata does not show that yet. */
     @ParameterizedTest
     @CsvSource({"2, UNKNOWN_TOPIC_OR_PARTITION", "9, UNKNOWN_TOPIC_OR_PARTITION", "10, UNKNOWN_TOPIC_ID"})
-    void anOffsetOfATopicThatWasDeletedMeanwhileIsRefused(int version, ErrorCode error) {
+    void aCommitToAConcurrentlyDeletedTopicIsRejected(int version, ErrorCode error) {
         CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
         owner.runAll();
         assertThat(started).isCompleted();
@@ -299,7 +301,7 @@ class OffsetHandlersTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1000, 0", "4, 1000, 0", "4, 2000, 1", "4, -1, 1", "4, 9223372036854775807, 1", "5, 1000, 1"})
-    void aClientOfOldMaySayForHowLongAnOffsetIsKept(int version, long retentionMs, int left) {
+    void oldVersionsCanSetTheRetention(int version, long retentionMs, int left) {
         CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch));
         owner.runAll();
         assertThat(started).isCompleted();

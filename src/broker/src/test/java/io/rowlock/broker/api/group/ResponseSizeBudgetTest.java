@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ResponseSizeBudgetTest {
 
     @Test
-    void thereIsRoomUntilAllIsTaken() {
+    void reservesUntilTheBudgetIsUsedUp() {
         ResponseSizeBudget budget = new ResponseSizeBudget();
         assertThat(budget.tryReserve(ResponseSizeBudget.BYTES_MAX - 1)).isTrue();
         assertThat(budget.tryReserve(1)).as("one byte was left").isTrue();

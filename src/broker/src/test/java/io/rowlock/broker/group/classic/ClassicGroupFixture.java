@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One group, its time, and a store that keeps at once what must be kept, unless it is told to be away. */
+/** Runs one group with a manual clock, and a store that persists at once unless it is down. */
 public final class ClassicGroupFixture {
 
     static final Duration INITIAL_DELAY = Duration.ofSeconds(3);
@@ -25,7 +25,7 @@ public final class ClassicGroupFixture {
     private final ClassicGroupSettings settings;
     private final SimRandom random = new SimRandom(7);
     private final Deque<DeferredResponse> held = new ArrayDeque<>();
-    private boolean storeAway;
+    private boolean storeDown;
     private long nowNanos = Duration.ofHours(1).toNanos();
     private GroupSnapshot kept = GroupSnapshot.empty("group");
     private int writes;
@@ -40,7 +40,7 @@ public final class ClassicGroupFixture {
         group = new ClassicGroup("group", settings, random);
     }
 
-    /** What one request was answered. */
+    /** Captures the result of one request. */
     public static final class Reply<A> implements Consumer<A> {
         private final List<A> got = new ArrayList<>();
 
@@ -72,7 +72,7 @@ public final class ClassicGroupFixture {
         return nowNanos;
     }
 
-    /** How often the group had to be kept. */
+    /** Returns how often the group was persisted. */
     int writes() {
         return writes;
     }
@@ -81,28 +81,28 @@ public final class ClassicGroupFixture {
         return kept;
     }
 
-    /** Answers are held back from now on. */
+    /** Defers all responses from now on. */
     void storeGoes() {
-        storeAway = true;
+        storeDown = true;
     }
 
-    /** What was held back is kept and answered. */
+    /** Persists the group and sends the deferred responses. */
     void storeReturns() {
-        storeAway = false;
+        storeDown = false;
         kept = group.snapshot();
         while (!held.isEmpty()) {
             held.remove().send(nowNanos);
         }
     }
 
-    /** The process ends; another one begins with what was kept. */
+    /** Restarts the coordinator from the persisted state. */
     void restart() {
         held.clear();
-        storeAway = false;
+        storeDown = false;
         group = ClassicGroup.restore(kept, settings, random, nowNanos);
     }
 
-    /** Time goes by; what is due meanwhile happens when it is due. */
+    /** Advances the clock, and handles each timeout at its deadline. */
     void elapse(Duration duration) {
         long end = nowNanos + duration.toNanos();
         while (group.nextDueNanos() <= end) {
@@ -156,7 +156,7 @@ public final class ClassicGroupFixture {
         if (effects.write()) {
             writes++;
         }
-        if (storeAway) {
+        if (storeDown) {
             held.addAll(effects.responses());
             return;
         }

@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Groups whose members come, go, crash and come back, over connections that lose answers, under a coordinator that restarts and
- * whose store is slow or away. Whatever happens, what members are told fits together; and when nothing more happens, all who
- * are there share. One seed is one history.
+ * Simulates a group from one seed. Members join, leave, crash and return, over connections that lose responses. The
+ * coordinator restarts, and its store is slow or down. The responses must always be consistent. Once the faults end,
+ * every running member must get an assignment.
  */
 final class GroupSimulation {
 
     private static final Duration STEP = Duration.ofMillis(250);
     private static final int WILD_STEPS = 1_200;
-    /** Longer than a rebalance may take after whatever went on before. */
+    /** Longer than any rebalance may take after the faults end. */
     private static final int QUIET_STEPS_MAX = 4 * 60 * 12;
 
     private final List<SimulatedMember> members = new ArrayList<>();
@@ -86,7 +86,7 @@ final class GroupSimulation {
         }
     }
 
-    /** All that run are members of one generation, and nobody else is. */
+    /** Checks that exactly the running clients are members, all of one generation. */
     private boolean isSettled() {
         GroupSnapshot group = coordinator.group().snapshot();
         List<String> running = members.stream()

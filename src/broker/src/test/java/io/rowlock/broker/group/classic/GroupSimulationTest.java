@@ -12,7 +12,7 @@ class GroupSimulationTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatMembersAreToldFitsTogether(long seed) {
+    void responsesAreConsistent(long seed) {
         new GroupSimulation(seed).run();
     }
 }

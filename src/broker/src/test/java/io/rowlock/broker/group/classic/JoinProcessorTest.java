@@ -21,17 +21,17 @@ import org.junit.jupiter.api.Test;
 
 class JoinProcessorTest {
 
-    private final ClassicGroupFixture bench = new ClassicGroupFixture();
-    private final TestMember first = new TestMember(bench);
-    private final TestMember second = new TestMember(bench);
-    private final TestMember third = new TestMember(bench);
+    private final ClassicGroupFixture fixture = new ClassicGroupFixture();
+    private final TestMember first = new TestMember(fixture);
+    private final TestMember second = new TestMember(fixture);
+    private final TestMember third = new TestMember(fixture);
 
     @Test
     void theFirstRebalanceWaitsForItsDelay() {
         Reply<JoinResult> join = first.join();
-        bench.elapse(ClassicGroupFixture.INITIAL_DELAY.minusNanos(1));
+        fixture.elapse(ClassicGroupFixture.INITIAL_DELAY.minusNanos(1));
         assertThat(join.waits()).isTrue();
-        bench.elapse(Duration.ofNanos(1));
+        fixture.elapse(Duration.ofNanos(1));
         JoinResult answer = first.take(join);
         assertThat(answer.generation()).isEqualTo(1);
         assertThat(answer.memberId()).startsWith("client-").hasSize("client-".length() + 36);
@@ -47,11 +47,11 @@ class JoinProcessorTest {
     @Test
     void theDelayGrowsWhileMembersCome() {
         Reply<JoinResult> join = first.join();
-        bench.elapseSeconds(1);
+        fixture.elapseSeconds(1);
         second.join();
-        bench.elapse(Duration.ofMillis(4_999));
+        fixture.elapse(Duration.ofMillis(4_999));
         assertThat(join.waits()).isTrue();
-        bench.elapse(Duration.ofMillis(1));
+        fixture.elapse(Duration.ofMillis(1));
         assertThat(first.take(join).members()).hasSize(2);
     }
 
@@ -60,11 +60,11 @@ class JoinProcessorTest {
         first.rebalanceSeconds(7);
         Reply<JoinResult> join = first.join();
         for (int second = 1; second < 7; second++) {
-            bench.elapseSeconds(1);
-            new TestMember(bench).join();
+            fixture.elapseSeconds(1);
+            new TestMember(fixture).join();
             assertThat(join.waits()).isTrue();
         }
-        bench.elapseSeconds(1);
+        fixture.elapseSeconds(1);
         assertThat(first.take(join).members()).hasSize(7);
     }
 
@@ -72,7 +72,7 @@ class JoinProcessorTest {
     void onlyTheLeaderLearnsWhoTheMembersAre() {
         Reply<JoinResult> leads = first.join();
         Reply<JoinResult> follows = second.join();
-        bench.elapseSeconds(6);
+        fixture.elapseSeconds(6);
         assertThat(first.take(leads).members()).hasSize(2);
         assertThat(second.take(follows).members()).isEmpty();
         assertThat(follows.get().leader()).isEqualTo(first.id());
@@ -85,38 +85,38 @@ class JoinProcessorTest {
         JoinResult invitation = first.join().get();
         assertThat(invitation.error()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED);
         assertThat(invitation.generation()).isEqualTo(-1);
-        assertThat(bench.group().phase()).isEqualTo(EMPTY);
+        assertThat(fixture.group().phase()).isEqualTo(EMPTY);
         Reply<JoinResult> join = first.as(invitation.memberId()).join();
-        assertThat(bench.group().phase()).isEqualTo(PREPARING_REBALANCE);
-        bench.elapseSeconds(3);
+        assertThat(fixture.group().phase()).isEqualTo(PREPARING_REBALANCE);
+        fixture.elapseSeconds(3);
         assertThat(first.take(join).memberId()).isEqualTo(invitation.memberId());
     }
 
     @Test
-    void anInvitationEndsWithTheSessionTimeout() {
+    void aPendingMemberExpiresAfterTheSessionTimeout() {
         String early = first.knownMemberIdRequired().join().get().memberId();
         String late = second.knownMemberIdRequired().join().get().memberId();
-        bench.elapse(Duration.ofMillis(9_999));
+        fixture.elapse(Duration.ofMillis(9_999));
         assertThat(first.as(early).join().waits()).isTrue();
-        bench.elapse(Duration.ofMillis(1));
+        fixture.elapse(Duration.ofMillis(1));
         assertThat(second.as(late).join().get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void aRebalanceWaitsForTheInvitedAndNotForThoseThatGaveUp() {
-        TestMember.stabilize(bench, first);
+    void aRebalanceWaitsForPendingMembersUntilTheyExpire() {
+        TestMember.stabilize(fixture, first);
         second.knownMemberIdRequired().sessionSeconds(20);
         String invited = second.join().get().memberId();
-        assertThat(bench.group().phase()).isEqualTo(STABLE);
+        assertThat(fixture.group().phase()).isEqualTo(STABLE);
         Reply<JoinResult> again = first.join();
         assertThat(again.waits()).isTrue();
-        bench.elapseSeconds(20);
+        fixture.elapseSeconds(20);
         assertThat(first.take(again).members()).hasSize(1);
         assertThat(second.as(invited).join().get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
-    void sessionTimeoutsOutOfRangeAreRefused() {
+    void sessionTimeoutsOutOfRangeAreRejected() {
         assertThat(first.sessionSeconds(5).join().get().error()).isEqualTo(ErrorCode.INVALID_SESSION_TIMEOUT);
         assertThat(first.sessionSeconds(1_801).join().get().error()).isEqualTo(ErrorCode.INVALID_SESSION_TIMEOUT);
         assertThat(first.sessionSeconds(6).join().waits()).isTrue();
@@ -124,10 +124,10 @@ class JoinProcessorTest {
     }
 
     @Test
-    void unknownMembersAreTold() {
+    void unknownMembersAreRejected() {
         assertThat(first.as("nobody").join().get())
                 .isEqualTo(JoinResult.failure(ErrorCode.UNKNOWN_MEMBER_ID, "nobody"));
-        TestMember.stabilize(bench, second);
+        TestMember.stabilize(fixture, second);
         assertThat(first.join().get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
@@ -148,12 +148,12 @@ class JoinProcessorTest {
 
     @Test
     void aGroupThatIsEmptyAgainTakesAnyKind() {
-        TestMember.stabilize(bench, first);
-        bench.leave(first.id(), null);
-        assertThat(bench.group().phase()).isEqualTo(EMPTY);
+        TestMember.stabilize(fixture, first);
+        fixture.leave(first.id(), null);
+        assertThat(fixture.group().phase()).isEqualTo(EMPTY);
         Reply<JoinResult> join =
                 second.protocolType("connect").protocols("sessioned").join();
-        bench.elapseSeconds(3);
+        fixture.elapseSeconds(3);
         assertThat(second.take(join).protocolType()).isEqualTo("connect");
         assertThat(join.get().generation()).isEqualTo(3);
     }
@@ -163,7 +163,7 @@ class JoinProcessorTest {
         Reply<JoinResult> join = first.protocols("range", "sticky").join();
         second.protocols("sticky", "range").join();
         third.protocols("sticky", "roundrobin", "range").join();
-        bench.elapseSeconds(6);
+        fixture.elapseSeconds(6);
         assertThat(first.take(join).protocol()).isEqualTo("sticky");
     }
 
@@ -172,35 +172,35 @@ class JoinProcessorTest {
         Reply<JoinResult> join = first.protocols("range", "sticky").join();
         second.protocols("roundrobin", "range").join();
         third.protocols("roundrobin", "range").join();
-        bench.elapseSeconds(6);
+        fixture.elapseSeconds(6);
         assertThat(first.take(join).protocol()).isEqualTo("range");
     }
 
     @Test
     void aFollowerWithNothingNewGetsTheCurrentGeneration() {
-        TestMember.stabilize(bench, first, second);
-        int writes = bench.writes();
+        TestMember.stabilize(fixture, first, second);
+        int writes = fixture.writes();
         JoinResult answer = second.join().get();
         assertThat(answer.error()).isEqualTo(ErrorCode.NONE);
         assertThat(answer.generation()).isEqualTo(1);
         assertThat(answer.leader()).isEqualTo(first.id());
         assertThat(answer.members()).isEmpty();
-        assertThat(bench.group().phase()).isEqualTo(STABLE);
-        assertThat(bench.writes()).isEqualTo(writes);
+        assertThat(fixture.group().phase()).isEqualTo(STABLE);
+        assertThat(fixture.writes()).isEqualTo(writes);
     }
 
     @Test
     void aFollowerWithSomethingNewBringsARebalance() {
-        TestMember.stabilize(bench, first, second);
+        TestMember.stabilize(fixture, first, second);
         assertThat(second.topics("payments").join().waits()).isTrue();
-        assertThat(bench.group().phase()).isEqualTo(PREPARING_REBALANCE);
+        assertThat(fixture.group().phase()).isEqualTo(PREPARING_REBALANCE);
         assertThat(first.heartbeat()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
         assertThat(first.take(first.join()).generation()).isEqualTo(2);
     }
 
     @Test
     void theLeaderBringsARebalanceByJoiningAgain() {
-        TestMember.stabilize(bench, first, second);
+        TestMember.stabilize(fixture, first, second);
         Reply<JoinResult> again = first.join();
         assertThat(again.waits()).isTrue();
         assertThat(second.join().get().generation()).isEqualTo(2);
@@ -208,13 +208,13 @@ class JoinProcessorTest {
     }
 
     @Test
-    void aMemberThatMissedTheAnswerGetsItAgain() {
+    void aMemberThatMissedTheResponseGetsItAgain() {
         Reply<JoinResult> lost = first.join();
         Reply<JoinResult> follows = second.join();
-        bench.elapseSeconds(6);
+        fixture.elapseSeconds(6);
         second.take(follows);
         first.as(lost.get().memberId());
-        assertThat(bench.group().phase()).isEqualTo(COMPLETING_REBALANCE);
+        assertThat(fixture.group().phase()).isEqualTo(COMPLETING_REBALANCE);
         JoinResult again = first.join().get();
         assertThat(again).isEqualTo(lost.get());
         assertThat(again.members())
@@ -227,7 +227,7 @@ class JoinProcessorTest {
     void aChangeWhileTheLeaderAssignsBringsARebalance() {
         Reply<JoinResult> leads = first.join();
         Reply<JoinResult> follows = second.join();
-        bench.elapseSeconds(6);
+        fixture.elapseSeconds(6);
         first.take(leads);
         second.take(follows);
         Reply<SyncResult> waits = second.sync();
@@ -235,13 +235,13 @@ class JoinProcessorTest {
         assertThat(third.join().waits()).isTrue();
         assertThat(waits.get()).isEqualTo(SyncResult.failure(ErrorCode.REBALANCE_IN_PROGRESS));
         assertThat(first.assign(first, second).get().error()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
-        assertThat(bench.group().snapshot().members())
+        assertThat(fixture.group().snapshot().members())
                 .allMatch(member -> member.assignment().isEmpty());
     }
 
     @Test
-    void ofTwoJoinsOfOneMemberTheLaterIsAnswered() {
-        TestMember.stabilize(bench, first, second);
+    void aSecondJoinReplacesTheFirst() {
+        TestMember.stabilize(fixture, first, second);
         Reply<JoinResult> older = first.join();
         Reply<JoinResult> newer = first.join();
         assertThat(older.get()).isEqualTo(JoinResult.failure(ErrorCode.REBALANCE_IN_PROGRESS, first.id()));
@@ -250,7 +250,7 @@ class JoinProcessorTest {
     }
 
     @Test
-    void aFullGroupTakesNobodyElse() {
+    void aFullGroupRejectsNewMembers() {
         ClassicGroupFixture small = new ClassicGroupFixture(new ClassicGroupSettings(
                 ClassicGroupFixture.INITIAL_DELAY, Duration.ofSeconds(6), Duration.ofMinutes(30), 2));
         TestMember one = new TestMember(small);
@@ -269,7 +269,7 @@ class JoinProcessorTest {
     }
 
     @Test
-    void noMoreAreInvitedThanMayComeIn() {
+    void pendingMembersCountTowardsTheGroupSize() {
         ClassicGroupFixture small = new ClassicGroupFixture(new ClassicGroupSettings(
                 ClassicGroupFixture.INITIAL_DELAY, Duration.ofSeconds(6), Duration.ofMinutes(30), 3));
         List<String> invited = new ArrayList<>();
@@ -290,47 +290,48 @@ class JoinProcessorTest {
                 .isNotEmpty();
     }
 
-    private static String invite(ClassicGroupFixture bench, ErrorCode expected) {
-        JoinResult answer = new TestMember(bench).knownMemberIdRequired().join().get();
+    private static String invite(ClassicGroupFixture fixture, ErrorCode expected) {
+        JoinResult answer =
+                new TestMember(fixture).knownMemberIdRequired().join().get();
         assertThat(answer.error()).isEqualTo(expected);
         return answer.memberId();
     }
 
     @Test
-    void noMoreAreInvitedThanAGroupCanRemember() {
+    void pendingMembersAreLimited() {
         List<String> invited = new ArrayList<>();
         for (int i = 0; i < PendingMembers.SIZE_MAX; i++) {
-            invited.add(invite(bench, ErrorCode.MEMBER_ID_REQUIRED));
+            invited.add(invite(fixture, ErrorCode.MEMBER_ID_REQUIRED));
         }
-        assertThat(invite(bench, OperationQueue.TRY_AGAIN)).isEmpty();
-        bench.leave(invited.get(0), null);
-        assertThat(invite(bench, ErrorCode.MEMBER_ID_REQUIRED)).isNotEmpty();
-        assertThat(invite(bench, OperationQueue.TRY_AGAIN)).isEmpty();
-        bench.elapseSeconds(10);
-        assertThat(bench.group().nextDueNanos()).as("all are forgotten").isEqualTo(Long.MAX_VALUE);
+        assertThat(invite(fixture, OperationQueue.TRY_AGAIN)).isEmpty();
+        fixture.leave(invited.get(0), null);
+        assertThat(invite(fixture, ErrorCode.MEMBER_ID_REQUIRED)).isNotEmpty();
+        assertThat(invite(fixture, OperationQueue.TRY_AGAIN)).isEmpty();
+        fixture.elapseSeconds(10);
+        assertThat(fixture.group().nextDueNanos()).as("all are forgotten").isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
-    void aMemberSaysNoMoreThanItMay() {
+    void oversizedMemberMetadataIsRejected() {
         int room = ClassicMember.METADATA_BYTES_MAX - "range".length() - "sticky".length();
         JoinProtocol sticky = new JoinProtocol("sticky", Bytes.EMPTY);
         first.protocolType("connect");
         first.protocols(List.of(new JoinProtocol("range", Bytes.of(new byte[room + 1])), sticky));
         assertThat(first.join().get().error()).isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         first.protocols(List.of(new JoinProtocol("range", Bytes.of(new byte[room])), sticky));
-        TestMember.stabilize(bench, first);
+        TestMember.stabilize(fixture, first);
     }
 
     @Test
-    void aMemberNamesNoMoreProtocolsThanItMay() {
+    void tooManyProtocolsAreRejected() {
         first.protocols(protocols(ClassicMember.PROTOCOLS_MAX + 1));
         assertThat(first.join().get().error()).isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-        TestMember.stabilize(bench, first.protocols(protocols(ClassicMember.PROTOCOLS_MAX)));
+        TestMember.stabilize(fixture, first.protocols(protocols(ClassicMember.PROTOCOLS_MAX)));
         first.protocols(protocols(ClassicMember.PROTOCOLS_MAX + 1));
         assertThat(first.join().get().error())
                 .as("one that joins again")
                 .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-        assertThat(bench.group().phase()).isEqualTo(STABLE);
+        assertThat(fixture.group().phase()).isEqualTo(STABLE);
     }
 
     private static List<JoinProtocol> protocols(int count) {
@@ -340,13 +341,13 @@ class JoinProcessorTest {
     }
 
     @Test
-    void membersSayNoMoreThanCanBeKept() {
+    void theTotalMemberMetadataIsLimited() {
         long each = ClassicMember.bytes(List.of(said(1 << 20)));
         int large = (int) ((ClassicGroupMetadata.BYTES_MAX - 1) / each);
         TestMember[] members = IntStream.range(0, large)
-                .mapToObj(i -> new TestMember(bench).protocolType("connect").protocols(List.of(said(1 << 20))))
+                .mapToObj(i -> new TestMember(fixture).protocolType("connect").protocols(List.of(said(1 << 20))))
                 .toArray(TestMember[]::new);
-        TestMember.stabilize(bench, members);
+        TestMember.stabilize(fixture, members);
         int left = (int) (ClassicGroupMetadata.BYTES_MAX - large * each - ClassicMember.bytes(List.of(said(0))));
         first.protocolType("connect").protocols(List.of(said(left + 1)));
         assertThat(first.join().get().error()).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
@@ -363,37 +364,37 @@ class JoinProcessorTest {
                 .allMatch(reply -> reply.get().error() == ErrorCode.NONE);
     }
 
-    /** A protocol with so many bytes, or as many as one member may say. */
+    /** Returns a protocol of the given size, capped at a member's limit. */
     private static JoinProtocol said(int bytes) {
         return new JoinProtocol(
                 "range", Bytes.of(new byte[Math.max(0, Math.min(bytes, ClassicMember.METADATA_BYTES_MAX - 5))]));
     }
 
     @Test
-    void aGroupThatHasBecomeTooLargeKeepsWhoComesFirst() {
-        TestMember.stabilize(bench, first, second, third);
+    void anOversizedGroupRetainsTheFirstToRejoin() {
+        TestMember.stabilize(fixture, first, second, third);
         ClassicGroupSettings smaller = new ClassicGroupSettings(
                 ClassicGroupFixture.INITIAL_DELAY, Duration.ofSeconds(6), Duration.ofMinutes(30), 2);
-        ClassicGroup group = ClassicGroup.restore(bench.kept(), smaller, new SimRandom(1), bench.nowNanos());
+        ClassicGroup group = ClassicGroup.restore(fixture.kept(), smaller, new SimRandom(1), fixture.nowNanos());
         Reply<JoinResult> a = new Reply<>();
         Reply<JoinResult> b = new Reply<>();
         Reply<JoinResult> c = new Reply<>();
-        group.join(first.command(), bench.nowNanos(), a);
-        group.join(third.command(), bench.nowNanos(), b);
-        Effects effects = group.join(second.command(), bench.nowNanos(), c);
-        effects.responses().forEach(answer -> answer.send(bench.nowNanos()));
+        group.join(first.command(), fixture.nowNanos(), a);
+        group.join(third.command(), fixture.nowNanos(), b);
+        Effects effects = group.join(second.command(), fixture.nowNanos(), c);
+        effects.responses().forEach(answer -> answer.send(fixture.nowNanos()));
         assertThat(c.get().error()).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         assertThat(a.get().members()).hasSize(2);
         assertThat(b.get().error()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
-    void aNewMemberThatWaitsForTooLongIsForgotten() {
-        TestMember.stabilize(bench, first.rebalanceSeconds(1_000));
+    void aNewMemberThatWaitsTooLongIsRemoved() {
+        TestMember.stabilize(fixture, first.rebalanceSeconds(1_000));
         Reply<JoinResult> forgotten = second.rebalanceSeconds(1_000).join();
-        TestMember.live(bench, Duration.ofSeconds(299), first);
+        TestMember.live(fixture, Duration.ofSeconds(299), first);
         assertThat(forgotten.waits()).isTrue();
-        bench.elapseSeconds(1);
+        fixture.elapseSeconds(1);
         assertThat(forgotten.get()).isEqualTo(JoinResult.failure(ErrorCode.UNKNOWN_MEMBER_ID, ""));
         assertThat(first.take(first.join()).members()).hasSize(1);
     }

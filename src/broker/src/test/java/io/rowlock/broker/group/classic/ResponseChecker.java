@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What members were ever told, and whether it fits together, over all restarts of the coordinator. */
+/** Records all responses to members across coordinator restarts, and checks that they are consistent. */
 final class ResponseChecker {
 
     private final Map<Integer, String> leaders = new HashMap<>();
     private final Map<Integer, String> protocols = new HashMap<>();
     private final Map<Integer, Set<String>> generations = new HashMap<>();
 
-    /** Of a static member its instance, which outlives its ids. */
+    /** Identifies a static member by its instance id, which outlives its member ids. */
     static String identity(String memberId) {
         return memberId.startsWith("instance") ? memberId.substring(0, memberId.indexOf('-')) : memberId;
     }

@@ -16,16 +16,13 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One group with a coordinator that keeps it before anybody hears of it, in a store that takes its time, and a process that
- * may end at any moment.
- */
+/** Coordinates one group, which it persists to a slow store before it responds. Its process may crash at any time. */
 final class SimulatedCoordinator {
 
     private static final ClassicGroupSettings SETTINGS = new ClassicGroupSettings(
             Duration.ofSeconds(3), Duration.ofSeconds(6), Duration.ofMinutes(30), Integer.MAX_VALUE);
 
-    /** Something to be kept, and who waits for it. It is as the group is when the store begins with it. */
+    /** A write with its waiting responses. It takes its snapshot when the store starts on it. */
     private static final class Write {
         private final List<DeferredResponse> answers = new ArrayList<>();
         private @Nullable GroupSnapshot sent;
@@ -36,7 +33,7 @@ final class SimulatedCoordinator {
     private final Deque<Write> writes = new ArrayDeque<>();
     private GroupSnapshot kept = GroupSnapshot.empty("group");
     private ClassicGroup group;
-    private long storeAwayUntilNanos = Long.MIN_VALUE;
+    private long storeDownUntilNanos = Long.MIN_VALUE;
     private int restarts;
 
     SimulatedCoordinator(SimRandom random) {
@@ -52,13 +49,13 @@ final class SimulatedCoordinator {
         return kept;
     }
 
-    /** Grows with every restart: whoever waited for an answer before does so in vain. */
+    /** Grows with each restart. Requests from before a restart get no response. */
     int restarts() {
         return restarts;
     }
 
     void storeGoes(long untilNanos) {
-        storeAwayUntilNanos = untilNanos;
+        storeDownUntilNanos = untilNanos;
     }
 
     void meet(GroupEvent event, long now) {
@@ -76,7 +73,7 @@ final class SimulatedCoordinator {
         check();
     }
 
-    /** For what promises nothing that is not kept. */
+    /** Applies an event whose responses reveal no unpersisted state. */
     void meetNow(GroupEvent event, long now) {
         Effects effects = event.on(group, now);
         assertThat(effects.write()).isFalse();
@@ -94,7 +91,7 @@ final class SimulatedCoordinator {
 
     private void store(long now) {
         Write first = writes.peekFirst();
-        if (first == null || now < storeAwayUntilNanos) {
+        if (first == null || now < storeDownUntilNanos) {
             return;
         }
         if (first.sent == null) {
@@ -108,7 +105,7 @@ final class SimulatedCoordinator {
         }
     }
 
-    /** Of what the store has begun with, nobody can tell whether it is kept. */
+    /** A write in flight may or may not have been persisted. */
     void restart(long now) {
         Write first = writes.peekFirst();
         if (first != null && first.sent != null && random.chance(500)) {

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that does what Kafka's consumer does, over connections that lose answers: joins, syncs, shows that it lives, joins
- * again when told to. Its process may end without a word, and another one take its place.
+ * Behaves like Kafka's consumer, over connections that lose responses: joins, syncs, sends heartbeats and rejoins. Its
+ * process may crash and be replaced.
  */
 final class SimulatedMember {
 
@@ -27,7 +27,7 @@ final class SimulatedMember {
         STABLE
     }
 
-    /** Which clients there are: those that join before they know their id, those that do not, and static ones. */
+    /** The kinds of client: dynamic with or without KIP-394, and static. */
     enum Kind {
         OLD,
         USUAL,
@@ -53,11 +53,11 @@ final class SimulatedMember {
     private boolean told;
     private boolean quiet;
     private long actsAtNanos;
-    /** The request that is under way; answers to others are of no interest. */
+    /** The request in flight. Responses to other requests are ignored. */
     private int request;
 
     private int restartsSeen;
-    /** What it is to bring with its next request for an assignment, which it is about to send. */
+    /** The assignments for its next SyncGroup request. */
     private Map<String, Bytes> shares = Map.of();
 
     private boolean syncs;
@@ -86,7 +86,7 @@ final class SimulatedMember {
         return generation;
     }
 
-    /** Answers are no longer lost. */
+    /** Stops losing responses. */
     void beQuiet() {
         quiet = true;
     }
@@ -113,7 +113,7 @@ final class SimulatedMember {
         crash();
     }
 
-    /** It wants to consume something else. */
+    /** Changes the subscription. */
     void subscribe(long now) {
         topics += "b";
         if (state == State.STABLE) {
@@ -200,7 +200,7 @@ final class SimulatedMember {
                 now);
     }
 
-    /** An answer to a request that is no longer of interest, or one that is lost on its way, does not arrive. */
+    /** Delivers a response, unless it is stale or lost. */
     private boolean arrives(int asked) {
         if (asked != request) {
             return false;
@@ -245,7 +245,7 @@ final class SimulatedMember {
         return shares;
     }
 
-    /** A client sends its next request when it has read the answer, not within it. */
+    /** A client sends its next request after the response's callback has returned. */
     void sync(long now) {
         if (!syncs || state != State.SYNCING) {
             syncs = false;
@@ -295,7 +295,7 @@ final class SimulatedMember {
                 now);
     }
 
-    /** How many requests wait for an answer from the coordinator that runs. */
+    /** Returns the number of requests that wait for the running coordinator. */
     int open() {
         return openSince == coordinator.restarts() ? open : 0;
     }

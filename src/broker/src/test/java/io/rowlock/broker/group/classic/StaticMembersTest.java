@@ -15,18 +15,18 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Static members (KIP-345): who leads, who follows, and their processes after a restart, which know no member id. */
+/** Tests static members (KIP-345), as leader and follower, and after a restart that loses the member id. */
 class StaticMembersTest {
 
-    private final ClassicGroupFixture bench = new ClassicGroupFixture();
-    private final TestMember leader = new TestMember(bench, "a").protocols("range", "sticky");
-    private final TestMember follower = new TestMember(bench, "b").protocols("sticky", "range");
-    private final TestMember leaderAgain = new TestMember(bench, "a").protocols("range", "sticky");
-    private final TestMember followerAgain = new TestMember(bench, "b").protocols("sticky", "range");
+    private final ClassicGroupFixture fixture = new ClassicGroupFixture();
+    private final TestMember leader = new TestMember(fixture, "a").protocols("range", "sticky");
+    private final TestMember follower = new TestMember(fixture, "b").protocols("sticky", "range");
+    private final TestMember leaderAgain = new TestMember(fixture, "a").protocols("range", "sticky");
+    private final TestMember followerAgain = new TestMember(fixture, "b").protocols("sticky", "range");
 
     @BeforeEach
     void stabilize() {
-        TestMember.stabilize(bench, leader, follower);
+        TestMember.stabilize(fixture, leader, follower);
     }
 
     @Test
@@ -36,9 +36,9 @@ class StaticMembersTest {
 
     @Test
     void aFollowerComesBackUnnoticed() {
-        int writes = bench.writes();
+        int writes = fixture.writes();
         JoinResult answer = followerAgain.knownMemberIdRequired().take(followerAgain.join());
-        assertThat(bench.group().phase()).isEqualTo(STABLE);
+        assertThat(fixture.group().phase()).isEqualTo(STABLE);
         assertThat(answer.generation()).isEqualTo(1);
         assertThat(answer.memberId()).startsWith("b-").isNotEqualTo(follower.id());
         assertThat(answer.leader()).isEqualTo(leader.id());
@@ -46,26 +46,26 @@ class StaticMembersTest {
         assertThat(answer.members()).isEmpty();
         assertThat(followerAgain.sync().get().assignment()).isEqualTo(share(follower.id()));
         assertThat(leader.heartbeat()).isEqualTo(ErrorCode.NONE);
-        assertThat(bench.writes()).isEqualTo(writes + 1);
-        assertThat(bench.kept().members())
+        assertThat(fixture.writes()).isEqualTo(writes + 1);
+        assertThat(fixture.kept().members())
                 .extracting(MemberSnapshot::memberId)
                 .containsExactly(leader.id(), followerAgain.id());
     }
 
     @Test
-    void whoeverWasReplacedIsFenced() {
+    void aReplacedMemberIsFenced() {
         followerAgain.take(followerAgain.join());
         assertThat(follower.heartbeat()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(follower.sync().get().error()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(follower.join().get().error()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
-        assertThat(bench.leave(follower.id(), "b").members())
+        assertThat(fixture.leave(follower.id(), "b").members())
                 .containsExactly(new LeaveResult.MemberResult(follower.id(), "b", ErrorCode.FENCED_INSTANCE_ID));
-        assertThat(bench.group().checkCommit(follower.claim(), bench.nowNanos()))
+        assertThat(fixture.group().checkCommit(follower.claim(), fixture.nowNanos()))
                 .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
     }
 
     @Test
-    void theLeaderComesBackAndIsToldNotToAssign() {
+    void aReturningLeaderSkipsTheAssignment() {
         JoinResult answer = leaderAgain.take(leaderAgain.join());
         assertThat(answer.leader()).isEqualTo(leaderAgain.id());
         assertThat(answer.skipAssignment()).isTrue();
@@ -76,32 +76,32 @@ class StaticMembersTest {
     }
 
     @Test
-    void aLeaderThatCannotBeToldSoBelievesToFollow() {
+    void aReturningLeaderWithoutKip814ActsAsAFollower() {
         JoinResult answer = leaderAgain.cannotSkipAssignment().take(leaderAgain.join());
         assertThat(answer.leader()).isEqualTo(leader.id());
         assertThat(answer.skipAssignment()).isFalse();
         assertThat(answer.members()).isEmpty();
-        assertThat(bench.group().snapshot().leader()).isEqualTo(leaderAgain.id());
+        assertThat(fixture.group().snapshot().leader()).isEqualTo(leaderAgain.id());
     }
 
     @Test
     void aChangeThatMakesAnotherProtocolWinBringsARebalance() {
-        String chosen = bench.group().snapshot().protocol();
+        String chosen = fixture.group().snapshot().protocol();
         assertThat(chosen).isEqualTo("range");
         Reply<JoinResult> join = followerAgain.protocols("sticky").join();
         assertThat(join.waits()).isTrue();
-        assertThat(bench.group().phase()).isEqualTo(PREPARING_REBALANCE);
+        assertThat(fixture.group().phase()).isEqualTo(PREPARING_REBALANCE);
         assertThat(leader.take(leader.join()).protocol()).isEqualTo("sticky");
         assertThat(followerAgain.take(join).generation()).isEqualTo(2);
     }
 
     @Test
-    void whatItSubscribesToNowIsKnown() {
-        assertThat(bench.group().isSubscribedTo("payments")).isFalse();
+    void aReturningMemberUpdatesTheSubscription() {
+        assertThat(fixture.group().isSubscribedTo("payments")).isFalse();
         followerAgain.topics("payments").take(followerAgain.join());
-        assertThat(bench.group().phase()).isEqualTo(STABLE);
-        assertThat(bench.group().isSubscribedTo("payments")).isTrue();
-        assertThat(bench.group().isSubscribedTo("orders")).isTrue();
+        assertThat(fixture.group().phase()).isEqualTo(STABLE);
+        assertThat(fixture.group().isSubscribedTo("payments")).isTrue();
+        assertThat(fixture.group().isSubscribedTo("orders")).isTrue();
     }
 
     @Test
@@ -110,7 +110,7 @@ class StaticMembersTest {
         follower.take(follower.join());
         leader.take(join);
         Reply<SyncResult> sync = follower.sync();
-        assertThat(bench.group().phase()).isEqualTo(COMPLETING_REBALANCE);
+        assertThat(fixture.group().phase()).isEqualTo(COMPLETING_REBALANCE);
         Reply<JoinResult> again = followerAgain.join();
         assertThat(again.waits()).isTrue();
         assertThat(sync.get().error()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
@@ -129,65 +129,65 @@ class StaticMembersTest {
     }
 
     @Test
-    void whoIsAwayStaysAMemberForAsLongAsItsSession() {
+    void anAbsentMemberStaysUntilItsSessionExpires() {
         Reply<JoinResult> join = leader.rebalanceSeconds(8).join();
-        bench.elapseSeconds(5);
+        fixture.elapseSeconds(5);
         assertThat(join.waits()).isTrue();
         leader.as(leader.id());
-        bench.elapseSeconds(5);
+        fixture.elapseSeconds(5);
         assertThat(leader.take(join).members()).hasSize(1);
     }
 
     @Test
-    void aRebalanceThatEndsWithoutWhoIsAwayKeepsItsPlace() {
-        TestMember patient = new TestMember(bench, "c").sessionSeconds(600).rebalanceSeconds(60);
+    void aRebalanceRetainsAnAbsentMember() {
+        TestMember patient = new TestMember(fixture, "c").sessionSeconds(600).rebalanceSeconds(60);
         Reply<JoinResult> third = patient.protocols("range").join();
         List<Reply<JoinResult>> joins = List.of(leader.join(), follower.join(), third);
         TestMember.settle(joins, leader, follower, patient);
         Reply<JoinResult> join = leader.join();
         follower.join();
-        bench.elapseSeconds(60);
+        fixture.elapseSeconds(60);
         JoinResult answer = leader.take(join);
         assertThat(answer.members())
                 .extracting(JoinResult.JoinedMember::instanceId)
                 .containsExactly("a", "b", "c");
         leader.assign(leader, follower, patient);
-        TestMember back = new TestMember(bench, "c").sessionSeconds(600).protocols("range");
+        TestMember back = new TestMember(fixture, "c").sessionSeconds(600).protocols("range");
         back.take(back.join());
         assertThat(back.sync().get().assignment()).isEqualTo(share(patient.id()));
     }
 
     @Test
-    void ifTheLeaderIsAwayAnotherLeads() {
-        TestMember patient = new TestMember(bench, "c").sessionSeconds(600).protocols("range");
+    void anAbsentLeaderIsReplaced() {
+        TestMember patient = new TestMember(fixture, "c").sessionSeconds(600).protocols("range");
         Reply<JoinResult> third = patient.join();
         TestMember.settle(
                 List.of(leader.sessionSeconds(600).join(), follower.join(), third), leader, follower, patient);
         Reply<JoinResult> join = patient.topics("payments").join();
         follower.join();
-        bench.elapseSeconds(60);
+        fixture.elapseSeconds(60);
         JoinResult answer = patient.take(join);
         assertThat(answer.leader()).isIn(follower.id(), patient.id());
-        assertThat(bench.group().snapshot().members())
+        assertThat(fixture.group().snapshot().members())
                 .extracting(MemberSnapshot::memberId)
                 .contains(leader.id());
     }
 
     @Test
-    void ifNobodyComesBackTheSessionsEndTheGroup() {
-        bench.elapse(Duration.ofMillis(9_999));
-        assertThat(bench.group().snapshot().members()).hasSize(2);
-        bench.elapse(Duration.ofMillis(1));
-        assertThat(bench.group().phase()).isEqualTo(EMPTY);
-        assertThat(bench.kept().generation()).isEqualTo(2);
-        assertThat(bench.kept().leader()).isNull();
+    void theGroupEmptiesIfNoMemberReturns() {
+        fixture.elapse(Duration.ofMillis(9_999));
+        assertThat(fixture.group().snapshot().members()).hasSize(2);
+        fixture.elapse(Duration.ofMillis(1));
+        assertThat(fixture.group().phase()).isEqualTo(EMPTY);
+        assertThat(fixture.kept().generation()).isEqualTo(2);
+        assertThat(fixture.kept().leader()).isNull();
     }
 
     @Test
     void anOperatorRemovesOneByItsInstanceId() {
-        assertThat(bench.leave("", "b").members())
+        assertThat(fixture.leave("", "b").members())
                 .containsExactly(new LeaveResult.MemberResult("", "b", ErrorCode.NONE));
-        assertThat(bench.leave("", "b").members())
+        assertThat(fixture.leave("", "b").members())
                 .containsExactly(new LeaveResult.MemberResult("", "b", ErrorCode.UNKNOWN_MEMBER_ID));
         assertThat(follower.heartbeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(leader.heartbeat()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -195,7 +195,7 @@ class StaticMembersTest {
 
     @Test
     void anUnknownInstanceIsNoMember() {
-        TestMember stranger = new TestMember(bench, "z").as(follower.id());
+        TestMember stranger = new TestMember(fixture, "z").as(follower.id());
         assertThat(stranger.join().get().error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(stranger.heartbeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }

@@ -17,10 +17,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a {@link ClassicGroupFixture}: what it asks for and who it believes to be. */
+/** A client of a {@link ClassicGroupFixture}, with its requests and its member identity. */
 public final class TestMember {
 
-    private final ClassicGroupFixture bench;
+    private final ClassicGroupFixture fixture;
     private final @Nullable String instanceId;
     private String memberId = "";
     private int generation = -1;
@@ -31,12 +31,12 @@ public final class TestMember {
     private boolean knownMemberIdRequired;
     private boolean canSkipAssignment = true;
 
-    public TestMember(ClassicGroupFixture bench) {
-        this(bench, null);
+    public TestMember(ClassicGroupFixture fixture) {
+        this(fixture, null);
     }
 
-    TestMember(ClassicGroupFixture bench, @Nullable String instanceId) {
-        this.bench = bench;
+    TestMember(ClassicGroupFixture fixture, @Nullable String instanceId) {
+        this.fixture = fixture;
         this.instanceId = instanceId;
     }
 
@@ -137,10 +137,10 @@ public final class TestMember {
     }
 
     Reply<JoinResult> join() {
-        return bench.join(command());
+        return fixture.join(command());
     }
 
-    /** Takes over what it was told. */
+    /** Applies the last response. */
     JoinResult take(Reply<JoinResult> reply) {
         JoinResult answer = reply.get();
         if (answer.error() != ErrorCode.NONE) {
@@ -152,25 +152,25 @@ public final class TestMember {
     }
 
     Reply<SyncResult> sync() {
-        return bench.sync(claim(), Map.of());
+        return fixture.sync(claim(), Map.of());
     }
 
-    /** As the leader: each of these gets a share that names it. */
+    /** Syncs as the leader. Each of these members gets an assignment that names it. */
     Reply<SyncResult> assign(TestMember... members) {
         Map<String, Bytes> shares =
                 Arrays.stream(members).collect(Collectors.toMap(TestMember::id, member -> share(member.id())));
-        return bench.sync(claim(), shares);
+        return fixture.sync(claim(), shares);
     }
 
     ErrorCode heartbeat() {
-        return bench.heartbeat(claim());
+        return fixture.heartbeat(claim());
     }
 
     /** A new group of these, stable, led by the first; all may be static or none. */
-    static void stabilize(ClassicGroupFixture bench, TestMember... members) {
+    static void stabilize(ClassicGroupFixture fixture, TestMember... members) {
         List<Reply<JoinResult>> joins =
                 Arrays.stream(members).map(TestMember::join).toList();
-        bench.elapse(ClassicGroupFixture.INITIAL_DELAY.multipliedBy(2));
+        fixture.elapse(ClassicGroupFixture.INITIAL_DELAY.multipliedBy(2));
         settle(joins, members);
     }
 
@@ -187,10 +187,10 @@ public final class TestMember {
         }
     }
 
-    /** All of them show that they live, for so long. */
-    static void live(ClassicGroupFixture bench, Duration duration, TestMember... members) {
+    /** Sends heartbeats from all members for the given time. */
+    static void live(ClassicGroupFixture fixture, Duration duration, TestMember... members) {
         for (Duration left = duration; left.compareTo(Duration.ZERO) > 0; left = left.minusSeconds(1)) {
-            bench.elapseSeconds(1);
+            fixture.elapseSeconds(1);
             for (TestMember member : members) {
                 member.heartbeat();
             }

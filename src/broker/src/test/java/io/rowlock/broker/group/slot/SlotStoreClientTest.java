@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class SlotStoreClientTest {
 
-    /** Metadata goes on to tell of nodes after the node's own groups have ended. */
+    /** Metadata changes still arrive after the coordinator has closed. */
     @Test
-    void nothingIsAskedOfAnOwnerThatIsGone() {
+    void aClosedClientDoesNotUseItsOwner() {
         SimClock clock = new SimClock();
         SingleThreadOwner owner = new SingleThreadOwner("gone", Duration.ZERO, thrown -> {});
         SlotStoreClient line = new SlotStoreClient(owner, clock, new SimScheduler(clock));

@@ -26,11 +26,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What every {@link GroupStore} promises. An implementation's test extends it and gives each test an empty cluster. */
+/**
+ * The contract tests of {@link GroupStore}. An implementation's test extends this class and gives each test an empty
+ * cluster.
+ */
 @Timeout(180)
 public abstract class GroupStoreContract {
 
-    /** Where the clock is a database's, leases must outlast a machine that stands still. */
+    /** With a database clock, leases must outlast a stall of the machine. */
     protected static final Duration TTL = Duration.ofMinutes(10);
 
     private static final Duration RETENTION = Duration.ofDays(7);
@@ -49,7 +52,7 @@ public abstract class GroupStoreContract {
     protected abstract void elapse(Duration time);
 
     /** The slots that a commit did not hold any more. */
-    protected static Set<Integer> lost(CompletionStage<CommitBatchResult> commit) {
+    protected static Set<Integer> lost(CompletionStage<GroupStore.CommitResult> commit) {
         return Wait.result(commit).lostSlots();
     }
 
@@ -60,17 +63,17 @@ public abstract class GroupStoreContract {
     }
 
     /**
-     * The slots that a node has once it has taken its own anew, those that nobody has, and, if {@code fromLapsed}, those of nodes
-     * whose lease has run out.
+     * Returns a node's slots after it has acquired its own and the free ones. With {@code fromExpired} it also takes
+     * those of nodes with an expired lease.
      */
     protected static Map<Integer, SlotGrant> acquire(
-            GroupStore store, int nodeId, long brokerEpoch, boolean fromLapsed) {
+            GroupStore store, int nodeId, long brokerEpoch, boolean fromExpired) {
         Map<Integer, Long> seen = new HashMap<>();
         List<SlotHolder> holders = Wait.result(store.slotHolders());
         for (int slot = 0; slot < holders.size(); slot++) {
             SlotHolder holder = holders.get(slot);
             if (holder.nodeId() == SlotHolder.NO_NODE
-                    || (fromLapsed && holder.leaseExpired() && holder.nodeId() != nodeId)) {
+                    || (fromExpired && holder.leaseExpired() && holder.nodeId() != nodeId)) {
                 seen.put(slot, holder.epoch());
             }
         }
@@ -213,7 +216,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void anotherNodeTakesTheSlotsOfOneWhoseLeaseLapsed() {
+    void anotherNodeTakesTheSlotsOfOneWhoseLeaseExpired() {
         Map<Integer, Long> held = held();
         elapse(TTL);
         long brokerEpoch = registered(2);
@@ -226,7 +229,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void whoIsNotToDeposeAnybodyTakesOnlyWhatIsItsOwnOrNobodys() {
+    void aNodeThatMayNotFenceTakesOnlyItsOwnOrFreeSlots() {
         long first = registered(1);
         assertThat(acquire(groups(), 1, first, false)).hasSize(GroupSlots.COUNT);
         elapse(TTL);
@@ -237,7 +240,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void anotherNodeTakesTheSlotsOfOneThatStoppedByPlan() {
+    void anotherNodeTakesTheSlotsAfterAControlledShutdown() {
         long brokerEpoch = registered(1);
         acquire(groups(), 1, brokerEpoch, true);
         Wait.result(metadata().releaseLease(1, brokerEpoch));
@@ -245,7 +248,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void whoTakesItsSlotsAgainIsToldThatNobodyElseHadThem() {
+    void reacquiredSlotsAreReportedAsHeldContinuously() {
         long brokerEpoch = registered(1);
         Map<Integer, SlotGrant> first = acquire(groups(), 1, brokerEpoch, true);
         acquire(groups(), 1, brokerEpoch, true);
@@ -258,7 +261,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void whoTakesItsSlotsBackIsToldThatSomebodyElseHadThemHoweverOftenItAsks() {
+    void slotsTakenBackAreAlwaysReportedAsInterrupted() {
         long brokerEpoch = registered(1);
         Map<Integer, SlotGrant> before = acquire(groups(), 1, brokerEpoch, true);
         elapse(TTL);
@@ -280,7 +283,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void anEarlierProcessOfTheSameNodeIsSomebodyElse() {
+    void anEarlierProcessOfTheSameNodeCountsAsAnotherHolder() {
         Map<Integer, Long> before = held();
         Map<Integer, SlotGrant> after = acquire(groups(), 1, registered(1), true);
         assertThat(after)
@@ -307,7 +310,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void whoIsNotRegisteredAnyMoreTakesNothingOfWhatItSaw() {
+    void aStaleRegistrationTakesNoSlots() {
         Map<Integer, Long> held = held();
         long old = registered(2);
         registered(2);
@@ -316,7 +319,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void whoHasStoppedTakesNothingAnyMore() {
+    void aStoppedNodeTakesNoSlots() {
         Map<Integer, Long> held = held();
         long stopped = registered(2);
         Wait.result(metadata().releaseLease(2, stopped));
@@ -327,23 +330,23 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void whoWasDeposedTakesNothingUntilItRegistersAnew() {
-        long deposed = registered(1);
-        Map<Integer, Long> held = SlotGrant.epochs(acquire(groups(), 1, deposed, true));
+    void aFencedNodeTakesNoSlotsUntilItRegistersAgain() {
+        long fenced = registered(1);
+        Map<Integer, Long> held = SlotGrant.epochs(acquire(groups(), 1, fenced, true));
         LeadershipStore elections = (LeadershipStore) metadata();
-        // The first one says it again: where the machine stands still in between, that counts no longer.
+        // The first node reports again, because its report expires if the machine stalls in between.
         for (int witness : List.of(2, 3, 2)) {
-            Wait.result(elections.reportConnectionRefused(witness, registered(witness), 1, deposed));
+            Wait.result(elections.reportConnectionRefused(witness, registered(witness), 1, fenced));
         }
-        assertThat(Wait.result(groups().acquireSlots(1, deposed))).isEmpty();
-        assertThat(Wait.result(groups().takeSlots(1, deposed, held, true))).isEmpty();
-        // What nobody took from it is still its own.
+        assertThat(Wait.result(groups().acquireSlots(1, fenced))).isEmpty();
+        assertThat(Wait.result(groups().takeSlots(1, fenced, held, true))).isEmpty();
+        // It still holds the slots that no other node took.
         assertThat(lost(groups().commitOffsets(held, List.of()))).isEmpty();
         assertThat(Wait.result(groups().acquireSlots(1, registered(1)))).hasSize(GroupSlots.COUNT);
     }
 
     @Test
-    void whoIsAboutToStopServesAsBefore() {
+    void aNodeInControlledShutdownStillServes() {
         long stopping = registered(1);
         Map<Integer, Long> held = SlotGrant.epochs(acquire(groups(), 1, stopping, true));
         Wait.result(((LeadershipStore) metadata()).beginControlledShutdown(1, stopping));
@@ -351,7 +354,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void slotsThatAreGivenBackAreNobodysAndWrittenByNobody() {
+    void releasedSlotsAreFreeAndRejectWrites() {
         Map<Integer, Long> held = held();
         Map<Integer, Long> some = Map.of(0, epochOf(held, 0), 63, epochOf(held, 63), 7, epochOf(held, 7) - 1);
         assertThat(Wait.result(groups().releaseSlots(some))).containsExactlyInAnyOrder(0, 63);
@@ -365,7 +368,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void theLeaseOfWhoHasASlotIsSeen() {
+    void theHoldersLeaseIsReported() {
         held();
         registered(2);
         assertThat(Wait.result(groups().slotHolders())).noneMatch(SlotHolder::leaseExpired);
@@ -418,7 +421,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void aGroupOutsideOfTheNamedSlotsIsADefect() {
+    void aGroupOutsideTheHeldSlotsIsRejected() {
         UUID topic = topic("t");
         Map<Integer, Long> held = new HashMap<>(held());
         held.remove(GroupSlots.of("g"));
@@ -482,7 +485,7 @@ public abstract class GroupStoreContract {
     void theLongestIdOfAGroupFits() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
-        // Such as no compression makes shorter.
+        // Incompressible characters.
         StringBuilder random = new StringBuilder();
         for (int i = 0; random.length() < GroupWriteValidator.GROUP_ID_BYTES_MAX; i++) {
             random.append(UUID.nameUUIDFromBytes(new byte[] {(byte) i}));
@@ -580,7 +583,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void namesInEveryScriptAreKept() {
+    void namesInEveryScriptArePersisted() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         String id = "gruppe äöü 組 \ud83d\udd12 \"quoted\" \\ {a,b} NULL";
@@ -605,7 +608,7 @@ public abstract class GroupStoreContract {
 
     /** kafkajs commits -2 to send a group back to the beginning, and Kafka keeps any number. */
     @Test
-    void anOffsetThatIsANumberOfSpecialMeaningIsKept() {
+    void sentinelOffsetsArePersisted() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         List<OffsetCommit> commits = List.of(commit("g", topic, 0, -2), commit("g", topic, 1, -1));
@@ -648,28 +651,28 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void anOffsetOfATopicThatDoesNotExistIsLeftOutAndItsTopicTold() {
+    void anOffsetOfAMissingTopicIsSkippedAndReported() {
         UUID topic = topic("t");
         UUID gone = topic("gone");
         UUID unknown = UUID.randomUUID();
         Map<Integer, Long> held = held();
         Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", gone, 0, 1))));
         Wait.result(metadata().deleteTopics(List.of(gone)));
-        CommitBatchResult kept = Wait.result(groups().commitOffsets(
+        GroupStore.CommitResult kept = Wait.result(groups().commitOffsets(
                         held,
                         List.of(
                                 commit("g", unknown, 0, 1),
                                 commit("g", gone, 0, 1),
                                 commit("g", topic, 0, 2),
                                 commit("only-unknown", unknown, 0, 3))));
-        assertThat(kept).isEqualTo(new CommitBatchResult(Set.of(), Set.of(unknown, gone)));
+        assertThat(kept).isEqualTo(new GroupStore.CommitResult(Set.of(), Set.of(unknown, gone)));
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 2));
         assertThat(offsetsOf("only-unknown")).isEmpty();
         Map<Integer, Long> one = Map.of(GroupSlots.of("g"), held.getOrDefault(GroupSlots.of("g"), 0L));
         assertThat(Wait.result(groups().commitOffsets(one, List.of(commit("g", gone, 0, 1)))))
-                .isEqualTo(new CommitBatchResult(Set.of(), Set.of(gone)));
+                .isEqualTo(new GroupStore.CommitResult(Set.of(), Set.of(gone)));
         assertThat(Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 3)))))
-                .isEqualTo(new CommitBatchResult(Set.of(), Set.of()));
+                .isEqualTo(new GroupStore.CommitResult(Set.of(), Set.of()));
     }
 
     @Test
@@ -685,7 +688,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void queriesAreAnsweredInTheirOrder() {
+    void resultsAreInQueryOrder() {
         UUID t = topic("t");
         UUID u = topic("u");
         Wait.result(groups().commitOffsets(
@@ -754,7 +757,7 @@ public abstract class GroupStoreContract {
     // Expiry
 
     @Test
-    void offsetsOfConsumersThatAreNoGroupExpireAfterTheirCommit() {
+    void offsetsOfStandaloneConsumersExpireAfterTheirCommit() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
@@ -780,7 +783,7 @@ public abstract class GroupStoreContract {
         elapse(RETENTION);
         Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
         elapse(RETENTION.minus(MOMENT));
-        // Written again while it is empty: that does not begin anew.
+        // Rewriting an empty group does not restart its retention.
         Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
         assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
         assertThat(offsetsOf("g")).hasSize(1);
@@ -820,7 +823,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void nothingExpiresWhereItCannotBeToldWhatMembersConsume() {
+    void nothingExpiresWhileSubscriptionsAreUnknown() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         GroupSnapshot rebalancing = new GroupSnapshot(
@@ -842,7 +845,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void aCommitMaySayHowLongItIsKept() {
+    void aCommitCanSetItsRetention() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         Duration shorter = Duration.ofHours(1);
@@ -855,7 +858,7 @@ public abstract class GroupStoreContract {
                                 keptFor("g", topic, 2, shorter),
                                 keptFor("left", topic, 0, shorter))));
         elapse(shorter.minus(MOMENT));
-        // The next commit of the same partition may not say so any more; a group may be left only now.
+        // The next commit of the partition may omit the retention, and a group may have become empty only now.
         Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 2, 1))));
         Wait.result(groups().writeGroups(held, List.of(stable("left", Set.of("t"), member("m", null)))));
         Wait.result(groups().writeGroups(held, List.of(emptied("left"))));
@@ -879,7 +882,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void aGroupWithNothingLeftIsForgotten() {
+    void aGroupWithoutMembersAndOffsetsIsDeleted() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         Wait.result(groups().writeGroups(held, List.of(emptied("empty"), stable("members", null, member("m", null)))));
@@ -891,7 +894,7 @@ public abstract class GroupStoreContract {
     }
 
     @Test
-    void onlyWhatIsInTheNamedSlotsExpires() {
+    void onlyTheHeldSlotsExpire() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
         String other = idOutsideOf("g");
