@@ -1,6 +1,6 @@
 package io.rowlock.log;
 
-/** Who wants a batch appended; it decides which rules the batch must keep. */
+/** The source of an append, which decides how the batch is validated. */
 public enum AppendOrigin {
     /** A producer: epochs and sequences are checked. */
     CLIENT,

@@ -3,7 +3,7 @@ package io.rowlock.log;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A segment left the log while it was being compacted: what was done so far counts for nothing, and is nobody's fault. */
+/** Thrown when a segment is deleted during its compaction. The work so far is discarded. This is not an error. */
 public final class CompactionAbortedException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;

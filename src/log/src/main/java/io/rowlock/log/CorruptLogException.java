@@ -5,8 +5,8 @@ import java.io.Serial;
 import java.nio.file.Path;
 
 /**
- * The log holds something that no crash explains: bytes that are no batch and do not look as if they had not arrived, or that
- * lie below the point up to which everything was synced. Nothing was changed on disk.
+ * Thrown for damage that a crash does not explain: invalid bytes that do not look like a torn write, or that lie below
+ * the recovery point. Nothing was changed on disk.
  */
 public final class CorruptLogException extends IOException {
     @Serial
@@ -25,15 +25,14 @@ public final class CorruptLogException extends IOException {
         return file;
     }
 
-    /** What an operator can do: one sentence or two. */
+    /** The repair steps for an operator. */
     public String advice() {
-        return "Stop the node and copy the partition's directory to a safe place. Then restore it from a replica or a backup. Without"
-                + " either, the log can end at this position, without its later records and segments: truncate that file"
+        return "Stop the node and copy the partition's directory to a safe place. Then restore it from a replica or a backup. If you have neither, you can give up all later records and segments: truncate that file"
                 + " (truncate -s " + position + "), and set the last number of the partition's line in"
                 + " recovery-point-offset-checkpoint in the data directory to 0.";
     }
 
-    /** Where the first bytes stand that make no sense. */
+    /** The position of the first invalid byte. */
     public long position() {
         return position;
     }

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Appends to a log: gives batches their offsets and segments, and writes them together. Confined to the log's owner. */
+/** Assigns offsets and segments to batches, and writes the staged batches together. Confined to the owner thread. */
 final class LogAppender {
 
     private final LogEnvironment environment;
@@ -28,7 +28,7 @@ final class LogAppender {
     private final LogHealth health;
     private final StagedBatches staged;
 
-    /** Segments that a write began and did not finish, because the disk was full. */
+    /** New segments of a write that failed on a full disk. */
     private final List<ActiveSegment> unfinished = new ArrayList<>();
 
     private LogConfig config;
@@ -86,9 +86,9 @@ final class LogAppender {
     StageResult stage(ByteBuf batchBytes, int leaderEpoch, AppendOrigin origin) {
         RecordBatch batch = new RecordBatch(batchBytes);
         if (batch.hasProducerId()) {
-            StageResult answer = producers.check(batch, origin);
-            if (answer != null) {
-                return answer instanceof Duplicate duplicate ? withoutCreateTime(duplicate) : answer;
+            StageResult result = producers.check(batch, origin);
+            if (result != null) {
+                return result instanceof Duplicate duplicate ? withoutCreateTime(duplicate) : result;
             }
         }
         if (batch.sizeInBytes() > config.segmentBytes()) {
@@ -99,7 +99,9 @@ final class LogAppender {
         }
         long nextOffset = contents.nextOffset();
         if (batch.lastOffsetDelta() >= Long.MAX_VALUE - nextOffset) {
-            return new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, "there are no offsets left after " + nextOffset);
+            return new Rejected(
+                    ErrorCode.UNKNOWN_SERVER_ERROR,
+                    "the batch would overflow the offset range after offset " + nextOffset);
         }
         long now = environment.clock().wallMillis();
         batch.setBaseOffset(nextOffset);
@@ -116,7 +118,7 @@ final class LogAppender {
                 : new Duplicate(duplicate.baseOffset(), duplicate.lastOffset(), RecordBatch.NO_TIMESTAMP);
     }
 
-    /** Stages batches with the offsets and epochs that they have. */
+    /** Stages batches that already have their offsets and leader epochs. */
     void stageAssigned(ByteBuf batches) {
         long now = environment.clock().wallMillis();
         int end = batches.writerIndex();
@@ -127,11 +129,11 @@ final class LogAppender {
                     || size < RecordBatch.HEADER_BYTES
                     || header.baseOffset() < contents.nextOffset()
                     || header.nextOffset() < header.baseOffset()) {
-                throw new IllegalArgumentException(
-                        "no whole batch from offset " + contents.nextOffset() + " on at byte " + at);
+                throw new IllegalArgumentException("expected a complete batch with base offset " + contents.nextOffset()
+                        + " or later at byte " + at);
             }
             if (header.partitionLeaderEpoch() < contents.epochs().latest()) {
-                // This replica led in an epoch without a record, and its successor goes on with an earlier one's.
+                // This replica led an epoch without records, and the new leader's log continues an earlier epoch.
                 contents.setEpochs(contents.epochs().truncateFromEnd(contents.nextOffset()));
             }
             stageAssigned(new RecordBatch(batches.slice(at, size)), now);
@@ -158,8 +160,9 @@ final class LogAppender {
     }
 
     /**
-     * Where the log ends, also if a compacted leader's batch comes later than that: segments that follow on each other without
-     * a hole tell a start after a crash that nothing is missing at the end of one. Only a batch out of reach begins its own.
+     * Returns the log end offset, even if a batch from a compacted leader begins later. Contiguous segments let
+     * recovery verify that no segment lost its tail. The batch's own offset is used only if a relative offset would
+     * overflow.
      */
     private long nextSegmentBaseOffset(RecordBatch batch) {
         long end = contents.nextOffset();
@@ -195,21 +198,21 @@ final class LogAppender {
             unfinished.addAll(staged.newSegments(before.activeSegment()));
             throw health.failDiskFull("cannot write to " + directory, e);
         } catch (IOException | RuntimeException e) {
-            // Whatever went wrong, the offsets are given out and the bytes may or may not be there.
+            // The offsets are already assigned, and the bytes may or may not be on disk.
             throw health.fail("cannot write to " + directory, e);
         } finally {
             staged.release();
         }
     }
 
-    /** The segments that a write began and a full disk ended; to be removed. */
+    /** Returns and clears the new segments of a write that failed on a full disk. The caller deletes them. */
     List<ActiveSegment> takeUnfinishedSegments() {
         List<ActiveSegment> taken = List.copyOf(unfinished);
         unfinished.clear();
         return taken;
     }
 
-    /** Gives up what is staged. */
+    /** Discards the staged batches. */
     void release() {
         staged.release();
     }

@@ -5,15 +5,15 @@ import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.protocol.record.TimestampType;
 
 /**
- * A topic's settings as far as its logs care, under Kafka's meanings.
+ * The topic configs that affect a log, with Kafka's semantics.
  *
- * @param segmentBytes {@code segment.bytes}: the most a segment holds; also the largest batch that can be appended
- * @param segmentMillis {@code segment.ms}: a segment is closed when a batch's timestamp lies this far after its first
- * @param segmentJitterMillis {@code segment.jitter.ms}: up to this much is taken off at random, so that not all roll at once
- * @param indexIntervalBytes {@code index.interval.bytes}: bytes of log between two index entries
- * @param indexMaxBytes {@code segment.index.bytes}: a full index closes its segment
+ * @param segmentBytes {@code segment.bytes}: the maximum size of a segment, and therefore of a batch
+ * @param segmentMillis {@code segment.ms}: a segment rolls when a batch's timestamp is this far after its first one
+ * @param segmentJitterMillis {@code segment.jitter.ms}: the maximum random reduction of {@code segmentMillis}
+ * @param indexIntervalBytes {@code index.interval.bytes}: the bytes of log between two index entries
+ * @param indexMaxBytes {@code segment.index.bytes}: a segment rolls when an index is full
  * @param timestampType {@code message.timestamp.type}
- * @param retention what leaves the log by age and size
+ * @param retention the limits on age and size
  */
 public record LogConfig(
         int segmentBytes,
@@ -34,11 +34,11 @@ public record LogConfig(
             throw new IllegalArgumentException("segment and index settings must be positive");
         }
         if (indexMaxBytes < TimeIndex.ENTRY_BYTES * 2) {
-            throw new IllegalArgumentException("an index of " + indexMaxBytes + " bytes holds no two entries");
+            throw new IllegalArgumentException("an index of " + indexMaxBytes + " bytes is too small for 2 entries");
         }
     }
 
-    /** Keeps everything, whatever its age and size. */
+    /** Creates a config with unlimited retention. */
     public LogConfig(
             int segmentBytes,
             long segmentMillis,
@@ -56,7 +56,7 @@ public record LogConfig(
                 RetentionConfig.KEEP_ALL);
     }
 
-    /** The same with another retention. */
+    /** Returns a copy with another retention. */
     public LogConfig withRetention(RetentionConfig newRetention) {
         return new LogConfig(
                 segmentBytes,

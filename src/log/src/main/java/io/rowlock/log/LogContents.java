@@ -6,8 +6,8 @@ import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
 
 /**
- * What an open log consists of at this moment: its segments, offsets and leader epochs. Confined to the owner, but for the
- * {@link #view()}, which shows what was last published.
+ * The current segments, offsets and leader epochs of an open log. Confined to the owner thread, except for
+ * {@link #view()}, which returns the last published state.
  */
 final class LogContents {
 
@@ -44,17 +44,17 @@ final class LogContents {
         return logStartOffset;
     }
 
-    /** Of the next batch, with what is staged. */
+    /** The offset of the next batch, counting staged batches. */
     long nextOffset() {
         return nextOffset;
     }
 
-    /** Goes on in another segment. */
+    /** Directs further appends to {@code segment}. */
     void setActiveSegment(ActiveSegment segment) {
         active = segment;
     }
 
-    /** A batch, or a hole, ends there. */
+    /** Moves the log end to the end of a batch or of an offset gap. */
     void setNextOffset(long offset) {
         nextOffset = offset;
     }
@@ -70,7 +70,7 @@ final class LogContents {
         }
     }
 
-    /** Says that this log's leader is in {@code epoch} and appends from {@code startOffset} on. */
+    /** Records that leader epoch {@code epoch} begins at {@code startOffset}. */
     void assignEpochStart(int epoch, long startOffset) {
         LeaderEpochs assigned = epochs.assign(epoch, startOffset);
         if (assigned != epochs) {
@@ -80,15 +80,15 @@ final class LogContents {
         publish(view.closedSegments());
     }
 
-    /** What a cut left; to be published when the epochs are known. */
-    void applyTruncation(SegmentTruncator.Result remains) {
-        active = remains.active();
-        nextOffset = remains.endOffset();
-        view = new LogView(logStartOffset, nextOffset, epochs, remains.closed(), active);
+    /** Adopts the result of a truncation. The caller publishes it again after updating the epochs. */
+    void applyTruncation(SegmentTruncator.Result result) {
+        active = result.active();
+        nextOffset = result.endOffset();
+        view = new LogView(logStartOffset, nextOffset, epochs, result.closed(), active);
         sync.onTruncation(nextOffset, active.baseOffset());
     }
 
-    /** Shows everything to readers, with these segments before the active one. */
+    /** Makes the current state visible to readers, with {@code closed} as the closed segments. */
     void publish(Segment[] closed) {
         view = new LogView(logStartOffset, nextOffset, epochs, closed, active);
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.Serial;
 
 /**
- * The log went offline: a write or a sync failed, and what the disk holds is unknown until the log is opened again. What
- * was published before stays readable.
+ * Thrown when a log is offline because a write or a sync failed. The state on disk is unknown until the log is
+ * reopened. Published records stay readable.
  */
 public final class LogFailedException extends IOException {
     @Serial
@@ -23,8 +23,8 @@ public final class LogFailedException extends IOException {
     }
 
     /**
-     * Whether a write met a full disk, which {@link PartitionLog#rollBackFailedWrite()} makes good. A sync that meets one does
-     * not count: it leaves in doubt what was written before.
+     * Whether a write failed on a full disk, which {@link PartitionLog#rollBackFailedWrite()} can repair. False for a
+     * sync that failed on a full disk, because earlier writes may then be lost.
      */
     public boolean outOfSpace() {
         return outOfSpace;

@@ -2,7 +2,7 @@ package io.rowlock.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whether a log can be used, and why not. Confined to the log's owner. */
+/** Tracks whether a log has failed, and why. Confined to the owner thread. */
 final class LogHealth {
 
     private @Nullable LogFailedException failure;
@@ -13,27 +13,27 @@ final class LogHealth {
         }
     }
 
-    /** Whether nothing is wrong but that a write met a full disk. */
+    /** Whether the only failure is a write to a full disk. */
     boolean isDiskFull() {
         return failure != null && failure.outOfSpace();
     }
 
-    /** Whether something is wrong that only opening the log anew can mend. */
+    /** Whether the log has a failure that requires reopening it. */
     boolean isFailed() {
         return failure != null && !failure.outOfSpace();
     }
 
-    /** After a write that met a full disk was taken back. */
+    /** Call after the write that failed on a full disk is rolled back. */
     void clearFailure() {
         failure = null;
     }
 
-    /** Ends the use of the log; what is returned is to be thrown. */
+    /** Fails the log. Returns the exception to throw. */
     LogFailedException fail(String message, Exception cause) {
         return fail(message, cause, false);
     }
 
-    /** Ends the use of the log until the write is taken back; what is returned is to be thrown. */
+    /** Fails the log until the write is rolled back. Returns the exception to throw. */
     LogFailedException failDiskFull(String message, Exception cause) {
         return fail(message, cause, true);
     }

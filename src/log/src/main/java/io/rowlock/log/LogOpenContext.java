@@ -3,14 +3,14 @@ package io.rowlock.log;
 import java.io.IOException;
 
 /**
- * What a data directory knows about a log before it is opened.
+ * The checkpointed state from which a log is opened.
  *
- * @param cleanShutdown whether the last process stopped cleanly. The logs that it had open then end at their recovery points
- * @param recoveryPoint everything below this offset was synced, indexes included
- * @param logStartOffset where the log began at the last checkpoint; 0 if there is none
- * @param recoveryPoints where a truncation says so before it takes effect
- * @param initialTruncationCount where {@link PartitionLog#truncationCount} begins to count: what was said of an earlier log of this name, or before it
- *     was closed, must not be taken for this one's
+ * @param cleanShutdown whether the last process shut down cleanly; its open logs then end at their recovery points
+ * @param recoveryPoint everything below this offset was synced, including the indexes
+ * @param logStartOffset the checkpointed log start offset, or 0
+ * @param recoveryPoints lowers the checkpoints before a truncation takes effect
+ * @param initialTruncationCount the first value of {@link PartitionLog#truncationCount}; it is unique, so that offsets
+ *     taken from an earlier instance of the log are recognized as stale
  */
 public record LogOpenContext(
         boolean cleanShutdown,
@@ -19,7 +19,7 @@ public record LogOpenContext(
         RecoveryPoints recoveryPoints,
         long initialTruncationCount) {
 
-    /** For a log that is the first of its name. */
+    /** Creates the context for the first log of its name. */
     public LogOpenContext(
             boolean cleanShutdown, long recoveryPoint, long logStartOffset, RecoveryPoints recoveryPoints) {
         this(cleanShutdown, recoveryPoint, logStartOffset, recoveryPoints, 0);
@@ -28,14 +28,11 @@ public record LogOpenContext(
     /** The durable record of a log's recovery point. */
     @FunctionalInterface
     public interface RecoveryPoints {
-        /**
-         * Returns once after a crash no recovery point above {@code recoveryPoint} can be read, and no log start above
-         * {@code logStart}.
-         */
+        /** Durably lowers the checkpointed recovery point and log start offset to at most these values. */
         void lowerTo(long recoveryPoint, long logStart) throws IOException;
     }
 
-    /** For a log that nothing is known of: a new one, or one whose checkpoint is lost. */
+    /** Returns the context for a new log, or for one whose checkpoint is lost. */
     public static LogOpenContext unknown() {
         return new LogOpenContext(false, 0, 0, (recoveryPoint, logStart) -> {});
     }

@@ -17,14 +17,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Finds whole batches in a view. Stateless; works on any thread. */
+/** Locates complete batches in a {@link LogView}. Stateless and thread-safe. */
 public final class LogReader {
 
     private static final FetchSlice NOTHING = new FetchSlice(FileRecords.empty(), true, 0);
 
     private LogReader() {}
 
-    /** Throws {@link SegmentDeletedException} if a segment left the log after the view was taken: see {@link RetryingLookup}. */
+    /**
+     * Throws {@link SegmentDeletedException} if a segment was deleted after the view was taken. See
+     * {@link RetryingLookup}.
+     */
     static ReadResult read(LogView view, long offset, long upperBoundOffset, int maxBytes, boolean atLeastOneBatch)
             throws IOException {
         if (offset < view.logStartOffset() || offset > view.logEndOffset()) {
@@ -82,7 +85,7 @@ public final class LogReader {
         }
     }
 
-    /** Finds positions in one segment: in memory where it can, else by the index file and a look at the headers. */
+    /** Finds positions in one segment: from memory if possible, otherwise from the index file and the batch headers. */
     public static final class Lookup implements AutoCloseable {
         private final DiskFile file;
         private final Path path;
@@ -105,7 +108,7 @@ public final class LogReader {
             recent = i == view.closedSegments().length ? view.recent() : null;
         }
 
-        /** Opened when it is needed: a hot read, which must not wait for a disk, needs none that is not in memory. */
+        /** Opens the index lazily. A hot read must not block on the disk, and needs only in-memory entries. */
         private OffsetIndex index() throws IOException {
             OffsetIndex found = index;
             if (found == null) {
@@ -121,12 +124,14 @@ public final class LogReader {
                 opened = whole;
                 return whole;
             }
-            SpilledIndex.Offsets released = view.openSpilledIndex();
-            opened = released;
-            return released == null ? view.activeIndex() : released;
+            SpilledIndex.Offsets spilled = view.openSpilledIndex();
+            opened = spilled;
+            return spilled == null ? view.activeIndex() : spilled;
         }
 
-        /** Where the first batch begins that ends at or after {@code offset}; the segment's end if there is none. */
+        /**
+         * The position of the first batch that ends at or after {@code offset}, or the segment's size if there is none.
+         */
         public int positionOf(long offset) throws IOException {
             long relative = offset - baseOffset;
             if (recent != null && recent.covers(relative)) {
@@ -141,8 +146,8 @@ public final class LogReader {
         }
 
         /**
-         * Where the last batch ends that begins at {@code start} or later and lies whole within {@code maxBytes}, give or take
-         * what is not indexed; at least the first one if asked.
+         * The end position of the last batch that fits within {@code maxBytes} from {@code start}, rounded down to a
+         * known boundary. Includes the first batch regardless of its size if {@code atLeastOneBatch} is set.
          */
         int endWithin(int start, int maxBytes, boolean atLeastOneBatch) throws IOException {
             int target = start + Math.max(0, maxBytes);
@@ -159,14 +164,16 @@ public final class LogReader {
             return end;
         }
 
-        /** An index file that went bad must not have an answer end within a batch: a follower would ask for it for ever. */
+        /**
+         * Guards against a corrupt index. A response that ends inside a batch would make a follower refetch it forever.
+         */
         private boolean isBatchAt(int position) throws IOException {
             BatchScanner scanner = scanFrom(position, RecordBatch.HEADER_BYTES);
             scanner.expectOffsetsFrom(baseOffset);
             return scanner.next() && scanner.batch().lastOffset() < view.segmentEndOffset(segment);
         }
 
-        /** Asks the file only for what is not in memory. */
+        /** Reads the index file only if the in-memory entries do not cover the offset. */
         private int indexedPositionFor(long relative) throws IOException {
             int inMemory = isActive() ? view.activeIndex().positionFor(relative) : 0;
             return inMemory > 0 ? inMemory : index().positionFor(relative);
@@ -188,8 +195,8 @@ public final class LogReader {
         }
 
         /**
-         * Stands at the batch that begins at the indexed position, or at the first one where that cannot be. Indexes of closed
-         * segments are not looked at when a log is opened, and have no checksum: one that went bad must cost time, not records.
+         * Returns a scanner at the indexed batch, or at the segment's first batch if the entry is wrong. Indexes of
+         * closed segments have no checksum and are not verified at startup, so a corrupt one must only slow the read.
          */
         private BatchScanner scanFrom(int indexed, long offset) throws IOException {
             if (indexed > 0 && indexed < size) {

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Cuts the end off a log, and makes producer state and epochs what is left of them. Confined to the log's owner, with nothing
- * staged; blocks until a cut is durable.
+ * Truncates a log, and brings its producer state and leader epochs in line. Confined to the owner thread. Requires that
+ * nothing is staged, and blocks until the truncation is durable.
  */
 final class LogTruncation {
 
@@ -32,39 +32,40 @@ final class LogTruncation {
             Path directory,
             LogOpenContext.RecoveryPoints recoveryPoints,
             LogContents contents,
-            SegmentRemoval turnover,
+            SegmentRemoval removal,
             ProducerState producers,
-            ProducerStateStore replay,
+            ProducerStateStore producerStore,
             SyncState sync) {
         this.environment = environment;
         this.disk = environment.disk();
         this.directory = directory;
         this.recoveryPoints = recoveryPoints;
         this.contents = contents;
-        this.removal = turnover;
+        this.removal = removal;
         this.producers = producers;
-        this.producerStore = replay;
+        this.producerStore = producerStore;
         this.sync = sync;
     }
 
     /** As {@link PartitionLog#truncateTo}, for an offset that the log holds. */
     void truncateTo(long offset, LogConfig config) throws IOException {
-        SegmentTruncator cutter = new SegmentTruncator(environment, directory, config);
-        SegmentTruncator.TruncationPoint point = cutter.findTruncationPoint(contents.view(), offset);
-        // Not only to the cut: indexes below a recovery point are trusted, and the cut segment's are written anew.
+        SegmentTruncator truncator = new SegmentTruncator(environment, directory, config);
+        SegmentTruncator.TruncationPoint point = truncator.findTruncationPoint(contents.view(), offset);
+        // Lower to the segment's base offset: its indexes are rebuilt, and indexes below the recovery point are
+        // trusted.
         recoveryPoints.lowerTo(point.segmentBaseOffset(), point.offset());
         if (point.offset() <= contents.logStartOffset()) {
             deleteEpochCheckpoint();
         }
         producerStore.deleteSnapshotsAfter(point.offset());
-        apply(cutter.truncate(contents.view(), point));
+        apply(truncator.truncate(contents.view(), point));
         contents.setLogStartOffset(Math.min(contents.logStartOffset(), contents.nextOffset()));
         finish(contents.epochs().truncateFromEnd(contents.nextOffset()));
     }
 
     /** As {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset, LogConfig config) throws IOException {
-        // What left the log must not come back with what a crash in between can leave: any first part of the old log.
+        // A crash here can leave any prefix of the old log. Deleted segments must not reappear with it.
         removal.renameDeletedSegments();
         recoveryPoints.lowerTo(0, 0);
         deleteEpochCheckpoint();
@@ -77,19 +78,19 @@ final class LogTruncation {
 
     /** As {@link PartitionLog#rollBackFailedWrite()}. */
     void rollBackFailedWrite(List<ActiveSegment> unfinished, LogConfig config) throws IOException {
-        SegmentTruncator cutter = new SegmentTruncator(environment, directory, config);
-        cutter.deleteUnfinished(unfinished);
+        SegmentTruncator truncator = new SegmentTruncator(environment, directory, config);
+        truncator.deleteUnfinished(unfinished);
         LeaderEpochs before = contents.view().epochs();
-        apply(cutter.truncateUnpublished(contents.view()));
+        apply(truncator.truncateUnpublished(contents.view()));
         finish(before);
     }
 
-    private void apply(SegmentTruncator.Result remains) throws IOException {
-        contents.applyTruncation(remains);
-        remains.retireReplaced();
+    private void apply(SegmentTruncator.Result result) throws IOException {
+        contents.applyTruncation(result);
+        result.retireReplaced();
     }
 
-    /** Before nothing is left that would contradict the file: a start would believe that the log once had what it says. */
+    /** Call before the log is emptied. Without batches, recovery could not tell that the epoch file is stale. */
     private void deleteEpochCheckpoint() throws IOException {
         disk.deleteIfExists(directory.resolve(LogFiles.EPOCHS));
         disk.syncDirectory(directory);
@@ -99,8 +100,7 @@ final class LogTruncation {
         if (sync.takeMetadataUnsynced()) {
             PartitionMetadataFile.sync(disk, directory);
         }
-        // The file follows with the next sync: until then a start finds in it what the log no longer has, and drops
-        // that.
+        // The next sync writes the epoch file. Until then, recovery drops the entries beyond the log end.
         contents.setEpochs(remaining);
         contents.publish(contents.view().closedSegments());
         producerStore.load(contents.view(), producers, environment.clock().wallMillis());

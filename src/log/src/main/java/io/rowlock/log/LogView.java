@@ -19,13 +19,14 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log held at one moment: immutable, so any thread may read from it without asking the owner. Made anew by every
- * write, and therefore small: the list of closed segments is shared, and the arrays of the active segment's indexes are
- * only ever appended to behind the counts that a view remembers.
+ * An immutable snapshot of a log, which any thread may read without involving the owner.
+ *
+ * <p>Every write creates a new view, so views are cheap. They share the array of closed segments. They also share the
+ * active segment's index arrays, which only grow beyond the entry counts that a view has.
  */
 public final class LogView implements RetentionPolicy.Segments {
 
-    /** Bytes this close to the end of the log are taken to be in the page cache, if this process wrote them. */
+    /** Bytes this close to the log end are assumed to be in the page cache, if this process wrote them. */
     private static final int HOT_BYTES = 32 << 20;
 
     private final long logStartOffset;
@@ -86,8 +87,8 @@ public final class LogView implements RetentionPolicy.Segments {
     }
 
     /**
-     * The newest timestamp in segment {@code i}, in milliseconds, or {@link Long#MAX_VALUE} if no record has one. Waits for the
-     * disk where it has to be looked up.
+     * The largest timestamp in segment {@code i} in milliseconds, or {@link Long#MAX_VALUE} if no record has one. May
+     * block on the disk.
      */
     @Override
     public long largestTimestamp(int i) throws IOException {
@@ -97,10 +98,10 @@ public final class LogView implements RetentionPolicy.Segments {
     }
 
     /**
-     * Where the log would begin if everything left it now that {@code config} does not keep: where a segment begins, or at the
-     * end. May wait for the disk.
+     * Returns the log start offset that results from applying retention now: a segment's base offset, or the log end
+     * offset. May block on the disk.
      *
-     * @param highWatermark nothing from there on goes
+     * @param highWatermark records at or above it are always retained
      * @param nowMillis wall-clock time
      */
     public long firstRetainedOffset(RetentionConfig config, long highWatermark, long nowMillis, ExpiryCheck expiry)
@@ -129,14 +130,14 @@ public final class LogView implements RetentionPolicy.Segments {
     }
 
     /**
-     * Where {@code epoch}, or the largest one below it, ends (KIP-101, KIP-320); unknown for an epoch above all those of this
-     * log.
+     * The end offset of {@code epoch}, or of the largest epoch below it (KIP-101, KIP-320). Unknown for an epoch above
+     * the log's latest.
      */
     public EpochEnd epochEndOffset(int epoch) {
         return epochs.endOffsetFor(epoch, logEndOffset);
     }
 
-    /** Whether a read from {@code offset} finds its way and its bytes without waiting for a disk, nor for a file to be opened. */
+    /** Whether a read from {@code offset} needs neither disk I/O nor opening a file. */
     public boolean isHot(long offset) {
         return offset >= logEndOffset
                 || (offset >= activeSegment.baseOffset() && activeSegment.file().isOpen() && isInMemory(offset));
@@ -150,7 +151,7 @@ public final class LogView implements RetentionPolicy.Segments {
         try {
             return index.positionFor(offset - activeSegment.baseOffset());
         } catch (IOException e) {
-            throw new IllegalStateException("an index in memory did input or output", e);
+            throw new IllegalStateException("an in-memory index threw an IOException", e);
         }
     }
 
@@ -170,17 +171,20 @@ public final class LogView implements RetentionPolicy.Segments {
         return hotFrom;
     }
 
-    /** What the index of the active segment is, where some of it is only in the file; else null. To be closed. */
+    /**
+     * Opens the active segment's offset index if some entries are only in the file, otherwise returns null. The caller
+     * closes it.
+     */
     SpilledIndex.@Nullable Offsets openSpilledIndex() throws IOException {
-        return index.spilled() == 0 ? null : new SpilledIndex.Offsets(activeSegment, index);
+        return index.spilled() == 0 ? null : new SpilledIndex.Offsets(activeSegment.openIndex(), index);
     }
 
-    /** As {@link #openSpilledIndex()}, of the time index. */
+    /** Like {@link #openSpilledIndex()}, for the time index. */
     SpilledIndex.@Nullable Times openSpilledTimeIndex() throws IOException {
-        return times.spilled() == 0 ? null : new SpilledIndex.Times(activeSegment, times);
+        return times.spilled() == 0 ? null : new SpilledIndex.Times(activeSegment.openTimeIndex(), times);
     }
 
-    /** Whether it keeps memory that a log needs only while it is written to. */
+    /** Whether the active segment has in-memory index entries, which only a log that is being written needs. */
     public boolean hasIndexesInMemory() {
         return index.count() > 0 || times.count() > 0 || recent.count() > 0;
     }

@@ -24,13 +24,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition's log. Everything that changes it belongs to the partition's owner, one thread; reading works from any
- * thread on a {@link #view()}. Appending is in two steps, {@link #stage} for each batch and one {@link #write} for all of
- * them, so that a drained queue costs one system call; syncing runs beside that, see {@link #captureSync}.
+ * The log of one partition. Only the partition's owner thread changes it. Any thread may read from a {@link #view()}.
  *
- * <p>After an {@link IOException} from a write or a sync the log is failed: what was published stays readable, everything
- * else throws {@link LogFailedException} until the log is opened again, or {@link #rollBackFailedWrite()} where the disk was
- * full.
+ * <p>An append has two steps: {@link #stage} for each batch, then one {@link #write} for all of them. A drained queue
+ * therefore costs one system call. Syncs run concurrently with appends; see {@link #captureSync}.
+ *
+ * <p>An {@link IOException} from a write or a sync fails the log. Published records stay readable. All other operations
+ * throw {@link LogFailedException} until the log is reopened or, after a full disk, until
+ * {@link #rollBackFailedWrite()}.
  */
 public final class PartitionLog {
 
@@ -55,13 +56,13 @@ public final class PartitionLog {
             Path directory,
             LogConfig config,
             ProducerStateConfig producerConfig,
-            LogOpenContext opening,
+            LogOpenContext context,
             LogRecovery.Recovered recovered) {
         Disk disk = environment.disk();
         this.environment = environment;
         this.directory = directory;
         this.scannedBytes = recovered.scannedBytes();
-        this.truncationCount = opening.initialTruncationCount();
+        this.truncationCount = context.initialTruncationCount();
         this.producers = new ProducerState(producerConfig);
         this.producerStore = new ProducerStateStore(disk, directory);
         this.sync = new SyncState(disk, directory, recovered);
@@ -69,7 +70,7 @@ public final class PartitionLog {
         this.appender = new LogAppender(environment, directory, config, contents, producers, sync, health);
         this.removal = new SegmentRemoval(disk, directory, contents, sync);
         this.truncation = new LogTruncation(
-                environment, directory, opening.recoveryPoints(), contents, removal, producers, producerStore, sync);
+                environment, directory, context.recoveryPoints(), contents, removal, producers, producerStore, sync);
     }
 
     /**
@@ -85,27 +86,27 @@ public final class PartitionLog {
             UUID topicId,
             LogConfig config,
             ProducerStateConfig producerConfig,
-            LogOpenContext opening)
+            LogOpenContext context)
             throws IOException {
         Disk disk = environment.disk();
         boolean created = PartitionMetadataFile.createOrVerify(disk, directory, topicId);
-        LogRecovery.Recovered recovered = new LogRecovery(environment, directory, config, opening).run();
-        PartitionLog log = new PartitionLog(environment, directory, config, producerConfig, opening, recovered);
+        LogRecovery.Recovered recovered = new LogRecovery(environment, directory, config, context).run();
+        PartitionLog log = new PartitionLog(environment, directory, config, producerConfig, context, recovered);
         boolean snapshotsDeleted = log.producerStore.load(
                 log.view(), log.producers, environment.clock().wallMillis());
         log.producerStore.deleteStraySnapshots(log.view());
         if (snapshotsDeleted) {
-            // They must not come back when the log has grown again to where they fit.
+            // The deleted snapshots must not reappear after the log has grown past their offsets again.
             disk.syncDirectory(directory);
         }
-        boolean everSynced = recovered.logEndOffset() > 0 && opening.recoveryPoint() > 0;
+        boolean everSynced = recovered.logEndOffset() > 0 && context.recoveryPoint() > 0;
         if (created || !everSynced) {
             log.sync.metadataUnsynced();
         }
         return log;
     }
 
-    /** What the log held after the last write; any thread. */
+    /** The log's content after the last write. Thread-safe. */
     public LogView view() {
         return contents.view();
     }
@@ -114,7 +115,7 @@ public final class PartitionLog {
         return directory;
     }
 
-    /** How many bytes of batches were looked at when it was opened; little after a clean stop. */
+    /** The bytes that recovery scanned. Small after a clean shutdown. */
     public long scannedBytes() {
         return scannedBytes;
     }
@@ -124,18 +125,21 @@ public final class PartitionLog {
         appender.updateConfig(newConfig);
     }
 
-    /** Where a batch of a client is already that comes again; null if it is not there, or none of an idempotent producer. Changes nothing. */
+    /**
+     * Returns the offsets of a retried batch. Null if the batch is new or not from an idempotent producer. Changes
+     * nothing.
+     */
     public StageResult.@Nullable Duplicate findDuplicate(ByteBuf batchBytes) throws LogFailedException {
         health.requireUsable();
         return appender.findDuplicate(batchBytes);
     }
 
     /**
-     * Decides whether one validated batch may be appended, gives it its offsets and leader epoch by rewriting its header in
-     * place, and keeps it for the next {@link #write()}. The log retains the buffer until then; the caller's own reference
-     * stays the caller's. What is staged counts for the batches staged after it.
+     * Checks the producer state for one validated batch, assigns its offsets and leader epoch in place, and queues it
+     * for the next {@link #write()}. The log retains the buffer until then, and the caller keeps its own reference.
+     * Later batches are checked against the staged ones.
      *
-     * @param leaderEpoch not below {@link LogView#latestEpoch()}; an older leader must not append
+     * @param leaderEpoch at least {@link LogView#latestEpoch()}, because a fenced leader must not append
      */
     public StageResult stage(ByteBuf batchBytes, int leaderEpoch, AppendOrigin origin) throws LogFailedException {
         health.requireUsable();
@@ -143,8 +147,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Stages batches as a leader sent them, one after the other, with their offsets and epochs as they are; then goes on
-     * like {@link #write()}. Batches that end below the log's end are a broken rule.
+     * Stages and writes batches from the leader, with their offsets and epochs unchanged. Throws
+     * {@link IllegalArgumentException} for a batch that begins below the log end offset.
      */
     public void appendAsFollower(ByteBuf batches) throws IOException {
         health.requireUsable();
@@ -152,37 +156,40 @@ public final class PartitionLog {
         appender.write();
     }
 
-    /** Closes the active segment and begins the next at the log's end; does nothing to an empty one. */
+    /**
+     * Closes the active segment and starts a new one at the log end offset. Does nothing if the active segment is
+     * empty.
+     */
     public void roll() throws IOException {
         health.requireUsable();
         appender.roll();
     }
 
-    /** Writes what is staged, publishes it and releases the buffers. Nothing of it is visible if this throws. */
+    /** Writes and publishes the staged batches, and releases their buffers. If this throws, none of them is visible. */
     public void write() throws IOException {
         health.requireUsable();
         appender.write();
     }
 
     /**
-     * After a write that met a full disk: removes what it left behind, durably, and goes on from what is published. Needs no
-     * space, but blocks.
+     * Durably removes the remains of a write that failed on a full disk, and resumes from the published state. Needs no
+     * free space. Blocks on the disk.
      */
     public void rollBackFailedWrite() throws IOException {
         if (!health.isDiskFull()) {
-            throw new IllegalStateException("no write to " + directory + " met a full disk");
+            throw new IllegalStateException("no write to " + directory + " has failed on a full disk");
         }
         health.clearFailure();
         try {
             truncation.rollBackFailedWrite(appender.takeUnfinishedSegments(), appender.config());
         } catch (IOException e) {
-            throw health.fail("cannot take back a write to " + directory, e);
+            throw health.fail("cannot roll back a write to " + directory, e);
         }
     }
 
     /**
-     * Gives up the memory and the handle that are needed only while the log is written to, if nothing was written since the
-     * last call; may write indexes. Reading goes on, by the index files, and writing whenever it comes.
+     * Frees the index memory and the file handle if nothing was written since the last call. May write the indexes.
+     * Reads then use the index files, and appends remain possible.
      */
     public void releaseResourcesIfIdle() throws IOException {
         requireUsableAndNothingStaged();
@@ -192,7 +199,7 @@ public final class PartitionLog {
             try {
                 contents.active().releaseIdleResources();
             } catch (DiskFullException e) {
-                // The files lack what memory has: it stays there.
+                // The entries could not be written, so they stay in memory.
                 return;
             } catch (IOException e) {
                 throw health.fail("cannot write indexes to " + directory, e);
@@ -202,8 +209,8 @@ public final class PartitionLog {
     }
 
     /**
-     * What must be synced for everything written so far to survive a crash; null if there is nothing, or a sync is under
-     * way: then what came meanwhile is covered by the next one. Must be followed by {@link #completeSync}.
+     * Returns a request that makes all writes so far durable. Returns null if nothing is unsynced, or if a sync is in
+     * flight; the next request then covers the newer writes. Each request must be passed to {@link #completeSync}.
      */
     public @Nullable SyncRequest captureSync() throws LogFailedException {
         health.requireUsable();
@@ -211,8 +218,8 @@ public final class PartitionLog {
     }
 
     /**
-     * As {@link #captureSync()}, with the indexes too, and also when nothing is new: afterwards {@link #recoveryPoint()} is
-     * the durable end. Null only while a sync is under way.
+     * Like {@link #captureSync()}, but includes the indexes, so that {@link #recoveryPoint()} reaches the durable end
+     * offset. Returns null only while a sync is in flight.
      */
     public @Nullable SyncRequest captureCheckpoint() throws IOException {
         requireUsableAndNothingStaged();
@@ -222,7 +229,7 @@ public final class PartitionLog {
                 contents.active().writeIndexes();
             }
         } catch (DiskFullException e) {
-            // They stay in memory: the records can be made durable all the same, the recovery point has to wait.
+            // The index entries stay in memory. The records can still be synced, but the recovery point cannot advance.
             return sync.capture(view(), contents.epochs(), false);
         } catch (IOException e) {
             throw health.fail("cannot write indexes to " + directory, e);
@@ -231,8 +238,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Takes account of a sync's outcome and returns the durable end offset. An error fails the log, see {@link #isFailed}. Success
-     * counts for nothing after a truncation, nor does it matter then that a file was gone.
+     * Applies the result of a sync and returns the durable end offset. An error fails the log; see {@link #isFailed}.
+     * If the log was truncated since the capture, both success and a missing file are ignored.
      */
     public long completeSync(SyncRequest request, @Nullable IOException error) throws IOException {
         boolean current = sync.complete(request, error == null);
@@ -243,7 +250,7 @@ public final class PartitionLog {
         return sync.durableEndOffset();
     }
 
-    /** Whether a failure has ended its use until it is opened again. */
+    /** Whether the log is unusable until it is reopened. */
     public boolean isFailed() {
         return health.isFailed();
     }
@@ -254,8 +261,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Counts the cuts, each before it is made, from a number that no other log of its directory gets to. So what was said of a
-     * log's offsets holds as long as this is the same. Any thread.
+     * A counter that is incremented before each truncation. Offsets taken from the log remain valid while it is
+     * unchanged. No two logs of a data directory share a value. Thread-safe.
      */
     public long truncationCount() {
         return truncationCount;
@@ -266,17 +273,17 @@ public final class PartitionLog {
         return appender.nothingStaged() && sync.isFullySynced(view().logEndOffset());
     }
 
-    /** Everything below this offset survives together with its index entries: what a directory's checkpoint may say. */
+    /** Everything below this offset is durable, including its index entries. This is the offset to checkpoint. */
     public long recoveryPoint() {
         return sync.recoveryPoint();
     }
 
     /**
-     * Reads from a view; any thread. Starts with the batch that holds {@code offset} and gives only whole batches that end
-     * below {@code upperBoundOffset}; may wait for the disk unless {@link LogView#isHot} says otherwise.
+     * Reads complete batches, from the one that contains {@code offset} to the last that ends below
+     * {@code upperBoundOffset}. Thread-safe. May block on the disk unless {@link LogView#isHot} is true.
      *
-     * @param maxBytes how much to give at most; not quite as much where a segment or the known boundaries end
-     * @param atLeastOneBatch whether the first batch comes even if it is larger
+     * @param maxBytes the size limit; the result can be smaller at a segment's end or at an index boundary
+     * @param atLeastOneBatch whether to return the first batch even if it exceeds the limit
      */
     public ReadResult read(LogView from, long offset, long upperBoundOffset, int maxBytes, boolean atLeastOneBatch)
             throws IOException {
@@ -285,8 +292,8 @@ public final class PartitionLog {
     }
 
     /**
-     * The first record below {@code upperBoundOffset} whose timestamp is at or after {@code timestamp}, or null; opens
-     * batches to find the record. Any thread; waits for the disk.
+     * Returns the first record below {@code upperBoundOffset} whose timestamp is at or after {@code timestamp}, or
+     * null. Decompresses batches to find it. Thread-safe. Blocks on the disk.
      */
     public @Nullable TimestampOffset offsetForTimestamp(LogView from, long timestamp, long upperBoundOffset)
             throws IOException {
@@ -294,23 +301,25 @@ public final class PartitionLog {
     }
 
     /**
-     * The first record with the largest timestamp of those below {@code upperBoundOffset} (KIP-734), or null if there is none. Any
-     * thread; waits for the disk.
+     * Returns the first record with the largest timestamp below {@code upperBoundOffset} (KIP-734), or null.
+     * Thread-safe. Blocks on the disk.
      */
     public @Nullable TimestampOffset maxTimestampOffset(LogView from, long upperBoundOffset) throws IOException {
         return lookup.find(from, each -> new TimestampSearch(each).maxTimestampRecord(upperBoundOffset));
     }
 
-    /** Says that this log's leader is in {@code epoch} and appends from {@code startOffset} on. */
+    /** Records that leader epoch {@code epoch} begins at {@code startOffset}. */
     public void assignEpochStart(int epoch, long startOffset) throws LogFailedException {
         requireUsableAndNothingStaged();
         contents.assignEpochStart(epoch, startOffset);
     }
 
     /**
-     * Cuts everything from {@code offset} on, as a follower does whose leader went another way; a batch that holds the offset
-     * goes as a whole, and where there is none the log ends with the batch before. Blocks until the cut is durable. Producer
-     * state is made anew from what is left. Not between {@link #beginReplacement} and {@link #endReplacement}.
+     * Removes {@code offset} and all later offsets, as a follower does after diverging from its leader. A batch that
+     * contains the offset is removed entirely. In an offset gap, the log ends with the previous batch.
+     *
+     * <p>Blocks until the truncation is durable, and rebuilds the producer state. Must not be called between
+     * {@link #beginReplacement} and {@link #endReplacement}.
      */
     public void truncateTo(long offset) throws IOException {
         requireUsableAndNothingStaged();
@@ -330,7 +339,7 @@ public final class PartitionLog {
         }
     }
 
-    /** Throws everything away; the next record gets {@code offset}. Blocks until that is durable. */
+    /** Deletes all records and continues at {@code offset}. Blocks until that is durable. */
     public void truncateFullyAndStartAt(long offset) throws IOException {
         requireUsableAndNothingStaged();
         removal.requireNotReplacing();
@@ -349,14 +358,15 @@ public final class PartitionLog {
     }
 
     /**
-     * Makes {@code offset}, which is not after the log's end, the first that can be read. Segments wholly below it leave the
-     * log, see {@link #takeDeletion()}. To be called only when the directory's checkpoint has that start, durably: no crash may
-     * bring back what is forgotten here.
+     * Raises the log start offset to {@code offset}, which must not exceed the log end offset. Segments entirely below
+     * it are removed; see {@link #takeDeletion()}. The offset must already be checkpointed durably, so that a crash
+     * cannot bring records back.
      */
     public void advanceLogStart(long offset) throws LogFailedException {
         requireUsableAndNothingStaged();
         if (offset > contents.nextOffset()) {
-            throw new IllegalArgumentException("offset " + offset + " is after the log's end " + contents.nextOffset());
+            throw new IllegalArgumentException(
+                    "offset " + offset + " is above the log end offset " + contents.nextOffset());
         }
         if (offset > contents.logStartOffset()) {
             removal.advanceLogStart(offset);
@@ -364,8 +374,8 @@ public final class PartitionLog {
     }
 
     /**
-     * As {@link #advanceLogStart}, for an offset from {@link LogView#firstRetainedOffset}: if it is the log's end, the active segment
-     * leaves as well, and a new one takes its place.
+     * Like {@link #advanceLogStart}, for an offset from {@link LogView#firstRetainedOffset}. If it is the log end
+     * offset, the active segment is rolled and removed too.
      */
     public void deleteSegmentsBefore(long offset) throws IOException {
         advanceLogStart(offset);
@@ -378,12 +388,12 @@ public final class PartitionLog {
     }
 
     /**
-     * What a compaction of the log works on, whatever happens here meanwhile.
+     * Takes the snapshot that a compaction works on.
      *
-     * @param marksMayGo whether tombstones and transaction markers may go once their time has come. Not while another replica may
-     *     lack one: it would keep what the mark was to take away.
+     * @param mayRemoveTombstones whether tombstones and transaction markers past their delete horizon may be removed. Pass false
+     *     while another replica may lack one, because that replica would retain the deleted records
      */
-    public CompactionInput captureCompaction(boolean marksMayGo) throws LogFailedException {
+    public CompactionInput captureCompaction(boolean mayRemoveTombstones) throws LogFailedException {
         health.requireUsable();
         return new CompactionInput(
                 directory,
@@ -391,35 +401,43 @@ public final class PartitionLog {
                 appender.config(),
                 producers.lastBatches(),
                 producers.firstUnstableOffset(),
-                marksMayGo);
+                mayRemoveTombstones);
     }
 
-    /** Agrees to a replacement unless one is under way or its segments have left the log; then its result counts for nothing. */
+    /**
+     * Starts a replacement. Returns false if another is in progress or its segments were deleted; the caller then
+     * discards it.
+     */
     public boolean beginReplacement(SegmentReplacement replacement) throws LogFailedException {
         health.requireUsable();
         return removal.beginReplacement(replacement);
     }
 
-    /** Has readers find the new segment from now on; those of the old ones go on. After {@link SegmentReplacement#commit()}. */
+    /**
+     * Directs new reads to the new segment. Reads of the old segments continue. Call after
+     * {@link SegmentReplacement#commit()}.
+     */
     public void publishReplacement(SegmentReplacement replacement) throws LogFailedException {
         requireUsableAndNothingStaged();
         removal.publishReplacement(replacement);
     }
 
-    /** After {@link SegmentReplacement#finishRenames()}. */
+    /** Ends the replacement. Call after {@link SegmentReplacement#finishRenames()}. */
     public void endReplacement() throws LogFailedException {
         requireUsableAndNothingStaged();
         removal.endReplacement();
     }
 
-    /** The segments that left the log since the last call, to be deleted on a pool thread; null if there are none. */
+    /** Returns the segments removed since the last call, or null. The caller deletes their files on a pool thread. */
     public @Nullable SegmentDeletion takeDeletion() {
         return removal.takeDeletion();
     }
 
     /**
-     * Lets go of the files; slices that are being sent keep theirs. A clean close first makes everything durable, with
-     * indexes, so that the next start scans nothing; it blocks unless the log {@link #isFullySynced()}, and no sync may be under way.
+     * Releases the files. Slices that are being sent retain theirs.
+     *
+     * <p>A clean close first syncs the data and the indexes, so that the next start scans nothing. It blocks unless
+     * {@link #isFullySynced()} is true, and no sync may be in flight.
      */
     public void close(boolean clean) throws IOException {
         appender.release();
@@ -445,7 +463,7 @@ public final class PartitionLog {
     }
 
     private void releaseFiles() throws IOException {
-        // Whoever closes a log may delete it next.
+        // The caller may delete the directory next.
         removal.abandon();
         for (Segment segment : view().closedSegments()) {
             segment.file().retire();
@@ -453,17 +471,17 @@ public final class PartitionLog {
         view().activeSegment().file().retire();
     }
 
-    /** Forgets producers that were silent for longer than the configured time. */
+    /** Removes the producers that have not written within {@code producer.id.expiration.ms}. */
     public void expireProducers() {
         producers.expire(environment.clock().wallMillis());
     }
 
-    /** The producers that are remembered. */
+    /** The producers in the producer state. */
     public List<ActiveProducer> activeProducers() {
         return producers.active();
     }
 
-    /** How many producers are remembered. */
+    /** The number of producers in the producer state. */
     public int producerCount() {
         return producers.count();
     }

@@ -2,22 +2,23 @@ package io.rowlock.log;
 
 import io.rowlock.log.file.FileRecords;
 
-/** What a read found. */
+/** The result of a log read. */
 public sealed interface ReadResult {
 
     /**
-     * Whole batches, the first of which holds the offset asked for; none if nothing is readable there yet.
+     * Complete batches, starting with the one that contains the requested offset. Empty if nothing is readable yet.
      *
-     * @param records must be released by whoever gets it
-     * @param hot whether the bytes were written recently by this process, so that sending them does not wait for a disk
-     * @param available how many bytes there are for who waits for a certain number: those that could be read if batches were divisible,
-     *     at most as many as the reader takes; {@link #ENOUGH} where the segment ends and the log goes on, since no waiting adds to these
+     * @param records the caller must release them
+     * @param hot whether this process wrote the bytes recently, so that sending them does not block on the disk
+     * @param available the bytes that count towards {@code fetch.min.bytes}: the readable bytes up to the size limit,
+     *     ignoring batch boundaries. {@link #ENOUGH} if the log continues in a later segment, because waiting would add
+     *     nothing
      */
     record FetchSlice(FileRecords records, boolean hot, long available) implements ReadResult {
 
         public static final long ENOUGH = Integer.MAX_VALUE;
     }
 
-    /** The offset lies before the log's start or after its end. */
+    /** The offset is below the log start offset or above the log end offset. */
     record OffsetOutOfRange(long logStartOffset, long logEndOffset) implements ReadResult {}
 }

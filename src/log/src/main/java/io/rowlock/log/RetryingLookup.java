@@ -6,7 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Looks something up in a log; where segments left it meanwhile, again in what the log is now. Thread-safe. */
+/** Runs a lookup on a view, and retries on the latest view if segments were deleted meanwhile. Thread-safe. */
 final class RetryingLookup {
 
     private final Supplier<LogView> newest;
@@ -15,7 +15,7 @@ final class RetryingLookup {
         this.newest = newest;
     }
 
-    /** What is done in a view; null where nothing is found. */
+    /** A lookup in one view. Returns null if it finds nothing. */
     @FunctionalInterface
     interface Lookup<T> {
         @Nullable

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Which closed segments leave a log, below its start or for what compaction made of them. Confined to the log's owner. */
+/**
+ * Removes closed segments from a log when they fall below the log start offset or compaction replaces them. Confined to
+ * the owner thread.
+ */
 final class SegmentRemoval {
 
     private final Disk disk;
@@ -27,7 +30,7 @@ final class SegmentRemoval {
         this.sync = sync;
     }
 
-    /** Has the log begin at {@code offset}, and drops the segments wholly below it. */
+    /** Sets the log start offset, and removes the segments entirely below it. */
     void advanceLogStart(long offset) {
         contents.setLogStartOffset(offset);
         contents.setEpochs(contents.epochs().truncateFromStart(offset));
@@ -38,7 +41,7 @@ final class SegmentRemoval {
         LogView view = contents.view();
         Segment[] segments = view.closedSegments();
         int gone = 0;
-        // What is being replaced keeps its place until that is done.
+        // No segment is removed while a replacement is in progress.
         while (replacing == null
                 && gone < segments.length
                 && view.segmentBaseOffset(gone + 1) <= contents.logStartOffset()) {
@@ -85,14 +88,14 @@ final class SegmentRemoval {
         return deleted.takeDeletion();
     }
 
-    /** Durably renames what left the log and is still there, so that new segments can have the names. */
+    /** Durably renames the remaining files of deleted segments, so that new segments can use the names. */
     void renameDeletedSegments() throws IOException {
         if (deleted.renameAll()) {
             disk.syncDirectory(directory);
         }
     }
 
-    /** Leaves to the next start what is still there. */
+    /** Cancels the pending file deletions. The next start removes the files. */
     void abandon() throws IOException {
         deleted.abandonAll();
     }

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the end off a log's files, so that it is gone for good when a method returns: a crash must not bring it back. */
+/** Truncates the files of a log. Each truncation is durable when its method returns, so a crash cannot undo it. */
 final class SegmentTruncator {
 
     private final LogEnvironment environment;
@@ -29,7 +29,7 @@ final class SegmentTruncator {
         this.config = config;
     }
 
-    /** What is left. */
+    /** The segments that remain after a truncation. */
     static final class Result {
         private final Segment[] closed;
         private final ActiveSegment active;
@@ -55,7 +55,7 @@ final class SegmentTruncator {
             return endOffset;
         }
 
-        /** Lets go of what readers used until they saw what is left: before, they would find nothing to read from. */
+        /** Releases the replaced file. Call it after the new view is published, so that readers always find a file. */
         void retireReplaced() throws IOException {
             if (replaced != null) {
                 replaced.retire();
@@ -63,7 +63,7 @@ final class SegmentTruncator {
         }
     }
 
-    /** Where a log can be cut. */
+    /** A batch boundary at which the log can be truncated. */
     static final class TruncationPoint {
         private final int segment;
         private final long segmentBaseOffset;
@@ -77,18 +77,21 @@ final class SegmentTruncator {
             this.offset = offset;
         }
 
-        /** Where the last segment begins that stays; its indexes are written anew. */
+        /** The base offset of the last remaining segment, whose indexes are rebuilt. */
         long segmentBaseOffset() {
             return segmentBaseOffset;
         }
 
-        /** At most the offset asked for; less if that lies within a batch, which goes as a whole. */
+        /** The requested offset, or the base offset of the batch that contains it. */
         long offset() {
             return offset;
         }
     }
 
-    /** The last place to cut at which nothing of {@code offset} and later is left; it is not below the first segment. */
+    /**
+     * Finds the last boundary that removes {@code offset} and all later offsets. The offset must not be below the first
+     * segment.
+     */
     TruncationPoint findTruncationPoint(LogView view, long offset) throws IOException {
         int segment = view.segmentIndexOf(offset);
         try (LogReader.Lookup lookup = new LogReader.Lookup(view, segment)) {
@@ -121,12 +124,13 @@ final class SegmentTruncator {
         loaded.segment().createFilesIgnoringDiskFull();
         loaded.segment().syncIndexes();
         loaded.segment().markRecovered();
-        // Within a hole that is below what was asked for: a start finds this, and would take it for a loss.
+        // In an offset gap the log ends below the requested offset. Report the real end, or recovery would see data
+        // loss.
         return new Result(
                 Arrays.copyOf(view.closedSegments(), at.segment), loaded.segment(), loaded.nextOffset(), file);
     }
 
-    /** Removes segments that no view ever had. */
+    /** Deletes segments that were never published. */
     void deleteUnfinished(List<ActiveSegment> segments) throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) {
             segments.get(i).file().release();
@@ -134,7 +138,7 @@ final class SegmentTruncator {
         }
     }
 
-    /** Cuts what the last segment's file holds behind what {@code view} knows of. */
+    /** Truncates the active segment's file to the size that {@code view} has. */
     Result truncateUnpublished(LogView view) throws IOException {
         int last = view.segmentCount() - 1;
         return truncate(
@@ -143,10 +147,10 @@ final class SegmentTruncator {
                         last, view.segmentBaseOffset(last), view.segmentSizeInBytes(last), view.logEndOffset()));
     }
 
-    /** Leaves nothing but an empty segment at {@code offset}. */
+    /** Replaces all segments with an empty one at {@code offset}. */
     Result truncateFully(LogView view, long offset) throws IOException {
         deleteFrom(view, 0);
-        // Or an old segment that came back in a crash would reach into the new one.
+        // Otherwise a crash could bring back an old segment that overlaps the new one.
         disk.syncDirectory(directory);
         ActiveSegment active = new ActiveSegment(environment, directory, offset);
         active.initializeFiles();
@@ -154,7 +158,7 @@ final class SegmentTruncator {
         return new Result(new Segment[0], active, offset, null);
     }
 
-    /** From the end: a crash in between leaves a log that ends earlier, and no gap. */
+    /** Deletes from the last segment backwards, so that a crash leaves a shorter log and no gap. */
     private void deleteFrom(LogView view, int first) throws IOException {
         for (int i = view.segmentCount() - 1; i >= first; i--) {
             view.segmentFile(i).retire();

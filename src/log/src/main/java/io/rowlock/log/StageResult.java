@@ -2,22 +2,22 @@ package io.rowlock.log;
 
 import io.rowlock.protocol.ErrorCode;
 
-/** What became of a batch that was to be appended. */
+/** The result of staging a batch for an append. */
 public sealed interface StageResult {
 
     /**
-     * Goes out with the next {@link PartitionLog#write()}.
+     * The batch is queued for the next {@link PartitionLog#write()}.
      *
-     * @param logAppendTime in milliseconds, or -1 where the topic keeps the producers' timestamps
+     * @param logAppendTime in milliseconds, or -1 if the topic uses create time
      */
     record Staged(long baseOffset, long lastOffset, long logAppendTime) implements StageResult {}
 
     /**
-     * Stands in the log (or is staged) already; a confirmation must wait until these offsets are as durable as the request
-     * asks.
+     * The batch is already written or staged. The response must wait until these offsets are as durable as the request
+     * requires.
      */
     record Duplicate(long baseOffset, long lastOffset, long logAppendTime) implements StageResult {}
 
-    /** Must not be appended. */
+    /** The batch was rejected. */
     record Rejected(ErrorCode error, String message) implements StageResult {}
 }

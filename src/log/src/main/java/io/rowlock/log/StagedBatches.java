@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What waits for a log's next write: one group of batches for each segment it goes to. Belongs to the partition's owner. */
+/** The batches that wait for a log's next write, grouped by segment. Confined to the partition's owner thread. */
 final class StagedBatches {
 
     private final Disk disk;
@@ -81,7 +81,7 @@ final class StagedBatches {
                 .toList();
     }
 
-    /** Lets go of all buffers. */
+    /** Releases all buffers. */
     void release() {
         groups.forEach(StagedGroup::release);
         groups.clear();

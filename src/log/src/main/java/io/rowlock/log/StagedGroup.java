@@ -18,9 +18,9 @@ final class StagedGroup {
     private final List<ByteBuf> buffers = new ArrayList<>();
 
     /**
-     * Batches for the end of {@code segment} as it is now.
+     * Creates a group at the current end of {@code segment}.
      *
-     * @param producerSnapshot where the group begins a new segment, the state of the producers before it; else null
+     * @param producerSnapshot the producer state before the segment if the group starts a new one, otherwise null
      */
     StagedGroup(ActiveSegment segment, byte @Nullable [] producerSnapshot) {
         this.segment = segment;
@@ -46,7 +46,7 @@ final class StagedGroup {
             if (buffer.nioBufferCount() == 1) {
                 parts.add(buffer.nioBuffer());
             } else {
-                // A slice counts the parts of all that it is cut from, and has only some of them.
+                // A slice reports the component count of its parent buffer, but may span fewer components.
                 Collections.addAll(parts, buffer.nioBuffers());
             }
         }

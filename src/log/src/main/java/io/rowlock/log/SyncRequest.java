@@ -2,6 +2,7 @@ package io.rowlock.log;
 
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
+import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
@@ -14,8 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes durable what a log held when the request was captured, while the owner goes on appending. {@link #run()} may block
- * and belongs on a pool thread; its outcome goes back to {@link PartitionLog#completeSync} on the owner, exactly once.
+ * Syncs the content that a log had when the request was captured, while the owner thread continues to append.
+ * {@link #run()} blocks and must run on a pool thread. Pass its result to {@link PartitionLog#completeSync} on the
+ * owner thread, exactly once.
  */
 public final class SyncRequest {
 
@@ -62,7 +64,7 @@ public final class SyncRequest {
         return endOffset;
     }
 
-    /** Does the work. An exception means that the log must go offline: a failed sync says nothing about what is on disk. */
+    /** Syncs the files. After an exception the log must go offline, because the state on disk is unknown. */
     public void run() throws IOException {
         try {
             sync();
@@ -71,7 +73,7 @@ public final class SyncRequest {
         }
     }
 
-    /** Lets go of the files that the request was captured with; once, whoever comes first. */
+    /** Releases the file references taken at the capture. Idempotent. */
     void releaseFiles() throws IOException {
         if (released.compareAndSet(false, true)) {
             for (Segment segment : closedSegments) {
@@ -85,7 +87,7 @@ public final class SyncRequest {
         for (Segment segment : closedSegments) {
             syncClosed(segment);
         }
-        // The state of the producers at the end of a closed segment carries the base offset of the next one.
+        // The producer snapshot at the end of a closed segment is named after the next segment's base offset.
         for (int i = 0; i < closedSegments.size(); i++) {
             long next =
                     i + 1 < closedSegments.size() ? closedSegments.get(i + 1).baseOffset() : active.baseOffset();
@@ -106,7 +108,10 @@ public final class SyncRequest {
         }
     }
 
-    /** A full disk keeps the old file as it is. The batches tell their epochs too, from the recovery point on, which waits. */
+    /**
+     * On a full disk the old file stays. The recovery point then does not advance, so recovery rebuilds the newer
+     * epochs from the batches.
+     */
     private void replaceEpochs(byte[] content) throws IOException {
         try {
             disk.replace(directory.resolve(LogFiles.EPOCHS), content);
@@ -118,9 +123,9 @@ public final class SyncRequest {
 
     private void syncIfExists(Path path) throws IOException {
         try {
-            ActiveSegment.sync(disk, path);
+            SyncFailureMarker.sync(disk, path);
         } catch (NoSuchFileException e) {
-            // The segment that it belongs to left the log: nothing is lost.
+            // Its segment was deleted, so the file is no longer needed.
             return;
         }
     }
@@ -130,14 +135,14 @@ public final class SyncRequest {
             segment.file().sync();
             segment.syncIndexes();
         } catch (NoSuchFileException e) {
-            // It may have left the log since the request was captured; its data then matters to nobody.
+            // A segment that was deleted since the capture needs no sync.
             if (!segment.isDeleted()) {
                 throw e;
             }
         }
     }
 
-    /** Whether everything is durable but the leader epochs, for want of space. */
+    /** Whether the disk was too full for the leader epoch file. Everything else is durable. */
     boolean epochsPostponed() {
         return epochsPostponed;
     }
@@ -146,7 +151,7 @@ public final class SyncRequest {
         return generation;
     }
 
-    /** Closed segments lie below it. */
+    /** The base offset of the active segment at the capture. */
     long activeBaseOffset() {
         return active.baseOffset();
     }

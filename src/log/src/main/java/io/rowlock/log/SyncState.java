@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What of a log is durable, and what the next sync has to cover. Belongs to the partition's owner. */
+/**
+ * Tracks which part of a log is durable, and what the next sync must cover. Confined to the partition's owner thread.
+ */
 final class SyncState {
 
     private final Disk disk;
@@ -21,7 +23,7 @@ final class SyncState {
     /** Closed segments that were not synced since they were closed, oldest first. */
     private final List<Segment> unsynced;
 
-    /** Those that the sync under way covers, as far as they are still in the log. */
+    /** The segments that the in-flight sync covers and that are still in the log. */
     private final List<Segment> beingSynced = new ArrayList<>();
 
     private long durableEndOffset;
@@ -30,17 +32,17 @@ final class SyncState {
     private boolean metadataUnsynced;
     private boolean epochsChanged;
 
-    /** They could not be written for want of space; another try goes with the next sync, but is no reason for one. */
+    /** The disk was too full for the epoch file. The next sync retries it, but this alone triggers no sync. */
     private boolean epochsPostponed;
 
-    /** An epoch without a record: it can be written when there is one. */
+    /** An epoch has no record yet. It is written with the next sync, but triggers none. */
     private boolean epochAssigned;
 
     private boolean inFlight;
     private Captured captured = Captured.NOTHING;
     private int generation;
 
-    /** What the sync under way was told to cover besides records. */
+    /** The pending work, besides records, that the in-flight sync took over. */
     private record Captured(boolean newFiles, boolean epochsChanged, boolean epochsPostponed, boolean epochAssigned) {
         static final Captured NOTHING = new Captured(false, false, false, false);
     }
@@ -71,12 +73,12 @@ final class SyncState {
         newFiles = true;
     }
 
-    /** The directory itself and {@code partition.metadata} may be lost in a crash. */
+    /** Notes that the directory and {@code partition.metadata} are not durable yet. */
     void metadataUnsynced() {
         metadataUnsynced = true;
     }
 
-    /** Whether they may; the caller sees to it that they are not. */
+    /** Returns and clears the flag that {@link #metadataUnsynced()} sets. If it was set, the caller syncs both. */
     boolean takeMetadataUnsynced() {
         boolean unsynced = metadataUnsynced;
         metadataUnsynced = false;
@@ -88,14 +90,14 @@ final class SyncState {
     }
 
     /**
-     * A leader's epoch began at the end of the log. That alone is worth no sync: who asks where an epoch ends of which there
-     * is no record gets the same answer without it, and a thousand partitions change their leader at once.
+     * Notes that a leader epoch began at the log end. This triggers no sync: an epoch without records does not change
+     * any epoch's end offset, and thousands of partitions may change leaders at once.
      */
     void epochAssigned() {
         epochAssigned = true;
     }
 
-    /** Whether everything is durable, with indexes: the next start scans nothing although nothing is synced now. */
+    /** Whether the data and the indexes are durable, so that the next start scans nothing even without another sync. */
     boolean isFullySynced(long logEndOffset) {
         return !inFlight && recoveryPoint == logEndOffset && !epochsChanged && !epochsPostponed && unsynced.isEmpty();
     }
@@ -136,7 +138,7 @@ final class SyncState {
         epochAssigned = false;
     }
 
-    /** The next sync has to cover all of it again: what of this one is durable, and still so, nobody knows. */
+    /** Returns the work of a failed or stale sync to the next one, because its effect is unknown. */
     private void requeue() {
         unsynced.addAll(0, beingSynced);
         newFiles |= captured.newFiles();
@@ -176,9 +178,12 @@ final class SyncState {
         return current;
     }
 
-    /** The log ends at {@code offset} now, in an active segment from {@code activeBase} on; older syncs count for nothing. */
+    /**
+     * Records a truncation to {@code offset}, with the active segment at {@code activeBase}. Invalidates an in-flight
+     * sync.
+     */
     void onTruncation(long offset, long activeBase) {
-        // A sync under way may end at a file that is gone, before it comes to the epochs that it was to write.
+        // An in-flight sync may stop at a deleted file before it writes the epochs.
         epochsChanged |= inFlight;
         generation++;
         durableEndOffset = Math.min(durableEndOffset, offset);
@@ -188,19 +193,19 @@ final class SyncState {
         newFiles = true;
     }
 
-    /** None of the segments so far is there any more. */
+    /** Records that all segments were deleted. */
     void onFullTruncation() {
         unsynced.clear();
         beingSynced.clear();
     }
 
-    /** Throws unless the next start finds everything as it is. */
+    /** Throws unless the log is fully synced. */
     void requireFullySynced(long logEndOffset) throws IOException {
         if (inFlight) {
             throw new IllegalStateException(directory + " is being synced");
         }
         if (!isFullySynced(logEndOffset)) {
-            throw new DiskFullException("there was no space for the indexes or leader epochs of " + directory, null);
+            throw new DiskFullException("no disk space for the indexes or leader epochs of " + directory, null);
         }
     }
 

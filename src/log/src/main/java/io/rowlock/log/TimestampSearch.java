@@ -12,10 +12,10 @@ import io.rowlock.protocol.record.RecordReader;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds records by their timestamps: by the time index to a batch, and inside the batch to the record. */
+/** Finds records by timestamp. The time index locates the batch, and a scan of the batch locates the record. */
 final class TimestampSearch {
 
-    /** More than any batch holds in practice; it keeps a batch that was made to grow from filling the heap. */
+    /** Larger than any real batch. Stops a decompression bomb from filling the heap. */
     private static final long DECOMPRESSED_BYTES_MAX = 1L << 30;
 
     private final LogView view;
@@ -65,9 +65,9 @@ final class TimestampSearch {
     }
 
     /**
-     * By what the records say: compaction leaves empty batches with the timestamps of what is gone, the log may begin in the middle
-     * of a batch, and the newest batches may lie beyond the bound. Begins with the end, since nothing before the last index entry is
-     * later than that says.
+     * Finds the largest visible timestamp when the segment's own maximum does not apply. Compaction leaves empty
+     * batches with old timestamps, the log may start inside a batch, and the newest batches may be above the bound.
+     * Searches from the last index entry first, because no earlier record has a later timestamp than that entry.
      */
     private @Nullable TimestampOffset latestOf(int i, long upperBound) throws IOException {
         TimestampOffset indexed = lastIndexedBelow(i, upperBound);
@@ -79,7 +79,7 @@ final class TimestampSearch {
         return newest == RecordBatch.NO_TIMESTAMP ? null : searchSegment(i, newest, upperBound);
     }
 
-    /** The segment's beginning without a timestamp if there is none. */
+    /** The last time index entry below the bound, or the segment's base offset without a timestamp. */
     private TimestampOffset lastIndexedBelow(int i, long upperBound) throws IOException {
         long base = view.segmentBaseOffset(i);
         return inTimeIndex(i, times -> {
@@ -114,7 +114,7 @@ final class TimestampSearch {
         }
     }
 
-    /** Of a batch that is not visible as a whole. */
+    /** The largest timestamp among the visible records of a partly visible batch. */
     private long newestIn(BatchScanner scanner, long upperBound) throws IOException {
         long newest = RecordBatch.NO_TIMESTAMP;
         TimestampOffset found = searchBatch(scanner, 0, upperBound);
@@ -154,7 +154,7 @@ final class TimestampSearch {
         }
     }
 
-    /** What is looked up in a time index. */
+    /** A lookup in a time index. */
     @FunctionalInterface
     private interface TimeLookup<T> {
         T in(TimeIndex times) throws IOException;
@@ -162,8 +162,8 @@ final class TimestampSearch {
 
     private <T> T inTimeIndex(int i, TimeLookup<T> lookup) throws IOException {
         if (i == view.closedSegments().length) {
-            try (SpilledIndex.Times released = view.openSpilledTimeIndex()) {
-                return lookup.in(released == null ? view.activeTimeIndex() : released);
+            try (SpilledIndex.Times spilled = view.openSpilledTimeIndex()) {
+                return lookup.in(spilled == null ? view.activeTimeIndex() : spilled);
             }
         }
         try (IndexFile.Times times = view.closedSegments()[i].openTimeIndex()) {

@@ -2,7 +2,7 @@ package io.rowlock.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** A partition as directories and checkpoint files name it. */
+/** A topic name and a partition number, as used in directory names and checkpoint files. */
 public record TopicPartition(String topic, int partition) {
 
     /** The directory name that Kafka uses: topic, a dash, the number. */
@@ -10,7 +10,7 @@ public record TopicPartition(String topic, int partition) {
         return topic + "-" + partition;
     }
 
-    /** The partition that a directory of this name holds, or null for a name of another shape. */
+    /** Parses a directory name. Returns null if it is not that of a partition. */
     public static @Nullable TopicPartition parse(String directoryName) {
         int dash = directoryName.lastIndexOf('-');
         String digits = directoryName.substring(dash + 1);

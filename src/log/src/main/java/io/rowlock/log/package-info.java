@@ -1,8 +1,11 @@
 /**
- * One partition's log on disk, in Kafka's own format: segments with sparse offset and time indexes, leader epochs, the
- * state of idempotent producers, and recovery from crashes. {@link io.rowlock.log.PartitionLog} is the way in; its mutating
- * methods belong to the partition's owner, its reading ones work from any thread on an immutable
- * {@link io.rowlock.log.LogView}.
+ * The on-disk log of one partition, in Kafka's format.
+ *
+ * <p>{@link io.rowlock.log.PartitionLog} is the entry point. Only the partition's owner thread changes a log. Any
+ * thread may read from an immutable {@link io.rowlock.log.LogView}.
+ *
+ * <p>Other modules use the log through that class, {@link io.rowlock.log.directory.LogDirectory} and the types in their
+ * signatures. Segments, indexes and recovery are public only so that the packages of this module can share them.
  */
 @NullMarked
 package io.rowlock.log;

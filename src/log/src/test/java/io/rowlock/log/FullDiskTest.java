@@ -20,7 +20,10 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A disk that is full at any byte: what was acknowledged stays, nothing torn is seen, and with space the log goes on. */
+/**
+ * A disk that fills up at any byte. Acknowledged records survive, torn writes stay invisible, and the log resumes with
+ * free space.
+ */
 class FullDiskTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");
@@ -36,7 +39,7 @@ class FullDiskTest {
     private int failed;
 
     @Test
-    void aWriteThatMeetsAFullDiskAtAnyByteIsTakenBackAndDoneAgain() throws IOException {
+    void aWriteThatFillsTheDiskAtAnyByteIsRolledBackAndRetried() throws IOException {
         for (int room = 0; room < 4 * AFTER * BATCH; room += 13) {
             PartitionLog log = freshLog(room);
             if (writeMeetsFullDisk(log)) {
@@ -74,7 +77,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aStartOnAFullDiskServesWhatIsThere() throws IOException {
+    void aStartOnAFullDiskServesTheExistingRecords() throws IOException {
         PartitionLog log = freshLog(Integer.MAX_VALUE);
         stage(log);
         log.write();
@@ -121,7 +124,7 @@ class FullDiskTest {
     }
 
     @Test
-    void whatWasPostponedGoesWithTheNextSync() throws IOException {
+    void theNextSyncWritesThePostponedFiles() throws IOException {
         PartitionLog log = freshLog(Integer.MAX_VALUE);
         log.assignEpochStart(4, BEFORE);
         stage(log, BEFORE, 1, 4);
@@ -138,7 +141,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aSyncThatFailsWhileAWriteWaitsToBeTakenBackIsFinal() throws IOException {
+    void aSyncFailureBeforeTheRollbackIsFinal() throws IOException {
         PartitionLog log = freshLog(Integer.MAX_VALUE);
         stage(log, BEFORE, 1, 0);
         log.write();

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What event loops may read, with fewer handles than logs. */
+/** The reads that an event loop may serve when there are fewer file handles than logs. */
 class HotReadTest {
 
     private final SimDisk disk = new SimDisk(1);
@@ -78,7 +78,7 @@ class HotReadTest {
 
     /** Also where only the index knows the way, because many batches came since. */
     @Test
-    void aHotReadNeedsNoIndexFileForWhatWasWrittenSinceTheLogRested() throws IOException {
+    void aHotReadNeedsNoIndexFileForWritesAfterTheIndexWasSpilled() throws IOException {
         PartitionLog log = open(LogDirectory.open(environment, Path.of("/data")), 0);
         for (int i = 0; i < 200; i++) {
             append(log);

@@ -18,7 +18,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/** Compares all that can be asked of a log with its model. */
+/** Compares every query on a log with its model. */
 final class LogChecks {
 
     private final PartitionLog log;

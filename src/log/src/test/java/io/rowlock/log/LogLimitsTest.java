@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One below, at, and one above everything that bounds a log. */
+/** Tests each limit of a log just below, at and just above its value. */
 class LogLimitsTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");
@@ -112,7 +112,7 @@ class LogLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"199,2", "200,1", "201,1"})
-    void anIndexEntryComesOnceMoreBytesThanTheIntervalAreBehind(int interval, int entries) throws IOException {
+    void addsAnIndexEntryOnceTheIntervalIsExceeded(int interval, int entries) throws IOException {
         LogConfig config = new LogConfig(1 << 20, 1_000_000, 0, interval, 1 << 20, TimestampType.CREATE_TIME);
         PartitionLog log = open(config);
         for (int i = 0; i < 4; i++) {
@@ -139,7 +139,7 @@ class LogLimitsTest {
     }
 
     @Test
-    void aLeadersBatchThatOverflowsIsABrokenRule() throws IOException {
+    void aLeadersBatchThatOverflowsThrows() throws IOException {
         PartitionLog log = open(config(SEGMENT, 1 << 20, 0));
         ByteBuf batch = Batches.plain(3, 1);
         new RecordBatch(batch).setBaseOffset(Long.MAX_VALUE - 1);
@@ -172,7 +172,7 @@ class LogLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"0,24", "1,23"})
-    void theSmallestSettingsWorkAndSmallerOnesAreRefused(int tooSmall, int indexBytes) throws IOException {
+    void theSmallestSettingsWorkAndSmallerOnesAreRejected(int tooSmall, int indexBytes) throws IOException {
         if (tooSmall == 1) {
             assertThatThrownBy(() -> config(1, indexBytes, 0)).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> config(0, 24, 0)).isInstanceOf(IllegalArgumentException.class);

@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a log must hold, kept the simplest way there is. */
+/** A simple in-memory model of the expected content of a log. */
 final class LogModel {
 
     /** A written batch, with its bytes as the log assigned them. */

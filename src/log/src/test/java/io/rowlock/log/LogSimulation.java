@@ -9,161 +9,80 @@ import io.rowlock.log.StageResult.Rejected;
 import io.rowlock.log.StageResult.Staged;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.LogStartUpdate;
-import io.rowlock.log.file.FileHandleCache;
-import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.retention.ExpiryCheck;
 import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.ports.Disk;
-import io.rowlock.ports.DiskFile;
-import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
-import io.rowlock.protocol.record.TimestampType;
-import io.rowlock.testkit.DiskEvent;
-import io.rowlock.testkit.DiskEvents;
 import io.rowlock.testkit.DiskFaults;
-import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
-import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimulatedCrashException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One log, opened, used, crashed and opened again as a seed decides. After every start: nothing durable is missing, what is
- * there is a prefix of what was written byte for byte, and epochs, producers, timestamps and positions fit it.
+ * Runs random operations and crashes on one log, as the seed decides. After every start, all durable records must
+ * exist. The log must be a byte-exact prefix of the writes, with matching epochs, producers, timestamps and positions.
  */
 final class LogSimulation {
 
-    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
-    private static final UUID TOPIC = new UUID(1, 2);
     private static final int PRODUCERS = 3;
 
-    /** What comes before is under no checksum. */
-    private static final int CHECKSUM_INDEX = 17;
-
-    private static final int LAST_OFFSET_INDEX = 23;
-
-    private final SimRandom random;
-    private final Path root;
-
-    /** Null on a real disk: there a crash is only that of the process. */
-    private final @Nullable SimDisk disk;
-
-    private final SimClock clock = new SimClock();
-    private final Disk anyDisk;
-    private final RandomSource chance;
-    /** Mostly fewer than the log has segments. */
-    private final int openFilesMax;
-
-    private LogConfig config;
+    private final SimulatedLog sim;
     private int mostSegmentBytes;
-    private final SimulatedDiskFault trouble;
-    private final SimulationStats tally = new SimulationStats();
-    private final LogModel model = new LogModel();
-    private final Map<Long, Integer> nextSequences = new TreeMap<>();
-
-    private @Nullable LogDirectory directory;
-    private @Nullable PartitionLog log;
-    private int epoch = 1;
-    private long durable;
-    /** No crash may bring back what is below. */
-    private long durableStart;
-    /** Where the log may begin if a truncation was cut short. */
-    private long perhapsStart;
-
-    private @Nullable SyncRequest syncing;
     private boolean truncatedWhileSyncing;
-    private long failedNamesAtStart;
-    private long injectedAtStart;
 
-    /** After an operation that was cut short, what was being written may be there or not. */
-    private final List<byte[]> perhaps = new ArrayList<>();
-
-    /** A history on a simulated disk, whose troubles the seed chooses. */
+    /** A history on a simulated disk, whose faults the seed chooses. */
     LogSimulation(long seed) {
         this(seed, SimulatedDiskFault.of(seed), new SimDisk(seed ^ 0x5eed), Path.of("/data"));
     }
 
     /** A history on any disk, in an empty directory. */
-    LogSimulation(long seed, SimulatedDiskFault trouble, Disk anyDisk, Path root) {
-        this.random = new SimRandom(seed);
-        this.root = root;
-        this.disk = anyDisk instanceof SimDisk simulated ? simulated : null;
-        this.anyDisk = anyDisk;
-        this.chance = random.split();
-        this.trouble = trouble;
-        if (disk != null) {
-            trouble.prepare(disk, clock);
-        }
-        this.config = randomConfig();
-        this.mostSegmentBytes = config.segmentBytes();
-        this.openFilesMax = random.chance(300) ? FileHandleCache.DEFAULT_MAX : 1 + random.nextInt(3);
+    LogSimulation(long seed, SimulatedDiskFault fault, Disk disk, Path root) {
+        this.sim = new SimulatedLog(seed, fault, disk, root);
+        this.mostSegmentBytes = sim.config.segmentBytes();
     }
 
-    private LogConfig randomConfig() {
-        return new LogConfig(
-                300 + random.nextInt(2000),
-                random.chance(300) ? 50 : 1_000_000,
-                0,
-                random.nextInt(300),
-                12 * (2 + random.nextInt(30)),
-                TimestampType.CREATE_TIME);
-    }
-
-    /** Goes through {@code steps} random operations, and says what happened. */
+    /** Runs {@code steps} random operations and returns the event counts. */
     SimulationStats run(int steps) throws IOException {
-        start();
+        sim.start();
         for (int i = 0; i < steps; i++) {
-            if (disk != null && random.chance(100)) {
-                disk.crashAtOperation(1 + random.nextInt(40));
+            if (sim.disk != null && sim.random.chance(100)) {
+                sim.disk.crashAtOperation(1 + sim.random.nextInt(40));
             }
-            setFaults(trouble.faults());
+            sim.setFaults(sim.fault.faults());
             try {
                 step();
             } catch (SimulatedCrashException crash) {
-                losePower();
+                sim.losePower();
             } catch (IOException failed) {
                 // The log may fail where the disk has, since it was opened, and nowhere else.
-                if (failed instanceof CorruptLogException || injected() == injectedAtStart) {
+                if (failed instanceof CorruptLogException || sim.injected() == sim.injectedAtStart) {
                     throw failed;
                 }
-                openAgain();
+                sim.openAgain();
             }
         }
-        kill();
-        tally.count("histories");
-        tally.add(model);
-        if (disk != null) {
-            tally.add(disk.events());
+        sim.kill();
+        sim.stats.count("histories");
+        sim.stats.add(sim.model);
+        if (sim.disk != null) {
+            sim.stats.add(sim.disk.events());
         }
-        return tally;
+        return sim.stats;
     }
 
-    /** How often the disk has failed on purpose. */
-    private long injected() {
-        if (disk == null) {
-            return 0;
-        }
-        DiskEvents events = disk.events();
-        return SimulatedDiskFault.FAILURES.stream().mapToLong(events::of).sum();
-    }
-
-    /** One operation more is one line here. */
+    /** Runs one random operation. */
     private void step() throws IOException {
-        switch (random.nextInt(19)) {
+        switch (sim.random.nextInt(19)) {
             case 0, 1, 2, 3, 4, 5 -> append();
             case 6, 7 -> beginSync();
             case 8, 9 -> endSync();
@@ -172,77 +91,77 @@ final class LogSimulation {
             case 12 -> advanceStart();
             case 13 -> {
                 newEpoch();
-                rest();
+                releaseIdleResources();
             }
             case 14 -> restart();
             case 15 -> retain();
             case 16 -> deleteFiles();
             case 17 -> change();
-            default -> checks().reads();
+            default -> sim.checks().reads();
         }
     }
 
-    /** What is rarer: a segment is closed early, the settings change, a bit of the log turns over. */
+    /** Runs a rare operation: an early roll, a config change or a bit flip. */
     private void change() throws IOException {
-        switch (random.nextInt(3)) {
-            case 0 -> log().roll();
+        switch (sim.random.nextInt(3)) {
+            case 0 -> sim.log().roll();
             case 1 -> {
-                config = randomConfig();
-                mostSegmentBytes = Math.max(mostSegmentBytes, config.segmentBytes());
-                log().updateConfig(config);
+                sim.config = sim.randomConfig();
+                mostSegmentBytes = Math.max(mostSegmentBytes, sim.config.segmentBytes());
+                sim.log().updateConfig(sim.config);
             }
             default -> {
-                if (trouble == SimulatedDiskFault.FLIPPED_BITS) {
-                    flipBit();
+                if (sim.fault == SimulatedDiskFault.FLIPPED_BITS) {
+                    sim.flipBit();
                 }
             }
         }
     }
 
     private void restart() throws IOException {
-        switch (random.nextInt(3)) {
-            case 0 -> losePower();
-            case 1 -> kill();
+        switch (sim.random.nextInt(3)) {
+            case 0 -> sim.losePower();
+            case 1 -> sim.kill();
             default -> closeCleanly();
         }
     }
 
     private void append() throws IOException {
-        PartitionLog current = log();
-        int count = 1 + random.nextInt(4);
+        PartitionLog current = sim.log();
+        int count = 1 + sim.random.nextInt(4);
         List<ByteBuf> staged = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             ByteBuf batch = nextBatch();
-            StageResult result = current.stage(batch, epoch, AppendOrigin.CLIENT);
-            if (result instanceof Rejected refused && refused.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-                // What its producer wrote before is forgotten: it has to come twice.
-                result = current.stage(batch, epoch, AppendOrigin.CLIENT);
+            StageResult result = current.stage(batch, sim.epoch, AppendOrigin.CLIENT);
+            if (result instanceof Rejected rejected && rejected.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+                // The producer's state was lost, so its first batch is rejected once.
+                result = current.stage(batch, sim.epoch, AppendOrigin.CLIENT);
             }
             if (result instanceof Staged) {
                 staged.add(batch);
-                perhaps.add(toArray(batch));
+                sim.unconfirmedBatches.add(toArray(batch));
             } else {
-                assertThat(batch.readableBytes()).as(result.toString()).isGreaterThan(config.segmentBytes());
+                assertThat(batch.readableBytes()).as(result.toString()).isGreaterThan(sim.config.segmentBytes());
             }
         }
         if (!write(current)) {
-            perhaps.clear();
+            sim.unconfirmedBatches.clear();
             return;
         }
-        perhaps.clear();
-        staged.forEach(model::append);
+        sim.unconfirmedBatches.clear();
+        staged.forEach(sim.model::append);
         staged.forEach(this::countSequence);
-        assertThat(current.view().logEndOffset()).isEqualTo(model.end);
+        assertThat(current.view().logEndOffset()).isEqualTo(sim.model.end);
     }
 
-    /** Returns whether there was room. Where there was none, the log takes back what it began and goes on. */
+    /** Returns whether the write succeeded. On a full disk, the log rolls it back and continues. */
     private boolean write(PartitionLog current) throws IOException {
-        SimDisk full = trouble == SimulatedDiskFault.FULL && random.chance(150) ? disk : null;
+        SimDisk full = sim.fault == SimulatedDiskFault.FULL && sim.random.chance(150) ? sim.disk : null;
         if (full == null) {
             current.write();
             return true;
         }
-        full.setCapacity(full.usedBytes() + random.nextInt(600));
+        full.setCapacity(full.usedBytes() + sim.random.nextInt(600));
         try {
             current.write();
             return true;
@@ -250,10 +169,10 @@ final class LogSimulation {
             if (!e.outOfSpace()) {
                 throw e;
             }
-            tally.count("writes taken back on a full disk");
+            sim.stats.count("writes rolled back on a full disk");
             current.rollBackFailedWrite();
-            recount();
-            assertThat(current.view().logEndOffset()).isEqualTo(model.end);
+            sim.recount();
+            assertThat(current.view().logEndOffset()).isEqualTo(sim.model.end);
             return false;
         } finally {
             full.setCapacity(Long.MAX_VALUE);
@@ -261,23 +180,23 @@ final class LogSimulation {
     }
 
     private ByteBuf nextBatch() {
-        CompressionType type = random.chance(900) ? CompressionType.NONE : CompressionType.GZIP;
+        CompressionType type = sim.random.chance(900) ? CompressionType.NONE : CompressionType.GZIP;
         RecordBatchBuilder builder = new RecordBatchBuilder(type);
-        int count = 1 + random.nextInt(5);
-        if (random.chance(500)) {
-            long id = random.nextInt(PRODUCERS);
+        int count = 1 + sim.random.nextInt(5);
+        if (sim.random.chance(500)) {
+            long id = sim.random.nextInt(PRODUCERS);
             int sequence = pendingSequence(id);
             builder.producer(id, (short) 0, sequence);
         }
-        clock.advance(Duration.ofMillis(random.nextInt(30)));
-        long timestamp = clock.wallMillis() - random.nextInt(100);
-        return Batches.fill(builder, count, timestamp, random.nextInt(120)).build();
+        sim.clock.advance(Duration.ofMillis(sim.random.nextInt(30)));
+        long timestamp = sim.clock.wallMillis() - sim.random.nextInt(100);
+        return Batches.fill(builder, count, timestamp, sim.random.nextInt(120)).build();
     }
 
     /** The next sequence of a producer, batches that are staged but not written included. */
     private int pendingSequence(long id) {
-        int next = nextSequences.getOrDefault(id, 0);
-        for (byte[] bytes : perhaps) {
+        int next = sim.nextSequences.getOrDefault(id, 0);
+        for (byte[] bytes : sim.unconfirmedBatches) {
             RecordBatch batch = new RecordBatch(Unpooled.wrappedBuffer(bytes));
             if (batch.producerId() == id) {
                 next = batch.lastSequence() + 1;
@@ -289,23 +208,23 @@ final class LogSimulation {
     private void countSequence(ByteBuf batch) {
         RecordBatch header = new RecordBatch(batch);
         if (header.hasProducerId()) {
-            nextSequences.put(header.producerId(), header.lastSequence() + 1);
+            sim.nextSequences.put(header.producerId(), header.lastSequence() + 1);
         }
     }
 
     private void beginSync() throws IOException {
-        if (syncing == null) {
-            syncing = log().captureSync();
+        if (sim.syncing == null) {
+            sim.syncing = sim.log().captureSync();
             truncatedWhileSyncing = false;
         }
     }
 
     private void endSync() throws IOException {
-        SyncRequest request = syncing;
+        SyncRequest request = sim.syncing;
         if (request == null) {
             return;
         }
-        syncing = null;
+        sim.syncing = null;
         run(request);
     }
 
@@ -316,47 +235,51 @@ final class LogSimulation {
         } catch (IOException e) {
             error = e;
         }
-        durable = log().completeSync(request, error);
+        sim.durable = sim.log().completeSync(request, error);
         if (error instanceof NoSuchFileException && truncatedWhileSyncing) {
-            tally.count("syncs of what a truncation took away");
+            sim.stats.count("syncs of what a truncation took away");
             return;
         }
         if (error != null) {
             throw new LogFailedException("sync", error);
         }
-        assertThat(durable).isLessThanOrEqualTo(model.end);
+        assertThat(sim.durable).isLessThanOrEqualTo(sim.model.end);
     }
 
     private void checkpoint() throws IOException {
         endSync();
-        SyncRequest request = log().captureCheckpoint();
+        SyncRequest request = sim.log().captureCheckpoint();
         assertThat(request).isNotNull();
         if (request != null) {
             run(request);
         }
-        assertThat(log().recoveryPoint()).isEqualTo(log().durableEndOffset()).isEqualTo(model.end);
+        assertThat(sim.log().recoveryPoint())
+                .isEqualTo(sim.log().durableEndOffset())
+                .isEqualTo(sim.model.end);
         writeCheckpoints();
         deleteFiles();
     }
 
-    /** A log begins later only once that is durable. */
+    /** Checkpoints a new log start offset, which must be durable before the log uses it. */
     private void raiseStart(long offset) throws IOException {
-        perhapsStart = Math.max(model.start, offset);
+        sim.pendingStart = Math.max(sim.model.start, offset);
         try {
-            directory().raiseLogStarts(List.of(new LogStartUpdate(PARTITION, offset, log().truncationCount())));
+            sim.directory()
+                    .raiseLogStarts(List.of(new LogStartUpdate(
+                            SimulatedLog.PARTITION, offset, sim.log().truncationCount())));
         } catch (IOException e) {
             throw new LogFailedException("log start", e);
         }
-        durableStart = Math.max(durableStart, offset);
+        sim.durableStart = Math.max(sim.durableStart, offset);
     }
 
     private void deleteFiles() throws IOException {
-        SegmentDeletion deletion = log().takeDeletion();
+        SegmentDeletion deletion = sim.log().takeDeletion();
         if (deletion != null) {
             deletion.rename();
-            tally.count("deletions of segments");
-            if (random.chance(700)) {
-                assertThat(deletion.run() || syncing != null)
+            sim.stats.count("deletions of segments");
+            if (sim.random.chance(700)) {
+                assertThat(deletion.run() || sim.syncing != null)
                         .as("only a sync still uses them")
                         .isTrue();
             }
@@ -365,60 +288,61 @@ final class LogSimulation {
 
     private void writeCheckpoints() throws IOException {
         try {
-            directory().writeCheckpoints(Map.of(PARTITION, LogDirectory.Checkpoint.of(log(), 0)));
+            sim.directory().writeCheckpoints(Map.of(SimulatedLog.PARTITION, LogDirectory.Checkpoint.of(sim.log(), 0)));
         } catch (IOException e) {
             throw new LogFailedException("checkpoint", e);
         }
-        durableStart = log().view().logStartOffset();
+        sim.durableStart = sim.log().view().logStartOffset();
     }
 
     private void truncate() throws IOException {
         truncatedWhileSyncing = true;
-        if (random.chance(200)) {
-            long from = random.nextInt((int) model.end + 50);
-            durable = 0;
-            durableStart = 0;
-            perhapsStart = from;
-            log().truncateFullyAndStartAt(from);
-            perhapsStart = 0;
-            model.batches.clear();
-            model.start = from;
-            model.end = from;
-            durable = from;
-            recount();
+        if (sim.random.chance(200)) {
+            long from = sim.random.nextInt((int) sim.model.end + 50);
+            sim.durable = 0;
+            sim.durableStart = 0;
+            sim.pendingStart = from;
+            sim.log().truncateFullyAndStartAt(from);
+            sim.pendingStart = 0;
+            sim.model.batches.clear();
+            sim.model.start = from;
+            sim.model.end = from;
+            sim.durable = from;
+            sim.recount();
             return;
         }
-        long wanted = random.chance(300) ? endOfSomeEpoch() : model.end - random.nextInt(20);
-        long offset = Math.max(model.start, wanted);
-        long boundary = offset >= model.end ? model.end : holdingOrSelf(offset);
-        durable = Math.min(durable, boundary);
-        durableStart = Math.min(durableStart, boundary);
-        log().truncateTo(offset);
-        tally.count("truncations");
-        model.truncate(boundary);
-        model.start = Math.min(model.start, boundary);
-        recount();
-        assertThat(log().view().logEndOffset()).isEqualTo(model.end);
-        assertThat(log().view().logStartOffset()).isEqualTo(model.start);
-        checkAll();
+        long wanted = sim.random.chance(300) ? endOfSomeEpoch() : sim.model.end - sim.random.nextInt(20);
+        long offset = Math.max(sim.model.start, wanted);
+        long boundary = offset >= sim.model.end ? sim.model.end : holdingOrSelf(offset);
+        sim.durable = Math.min(sim.durable, boundary);
+        sim.durableStart = Math.min(sim.durableStart, boundary);
+        sim.log().truncateTo(offset);
+        sim.stats.count("truncations");
+        sim.model.truncate(boundary);
+        sim.model.start = Math.min(sim.model.start, boundary);
+        sim.recount();
+        assertThat(sim.log().view().logEndOffset()).isEqualTo(sim.model.end);
+        assertThat(sim.log().view().logStartOffset()).isEqualTo(sim.model.start);
+        sim.checkAll();
     }
 
-    /** Where a leader would tell its follower to cut (KIP-101): the end of one of the last epochs that both know. */
+    /** The divergence point that a leader could report (KIP-101): the end of one of the last 3 epochs. */
     private long endOfSomeEpoch() {
-        List<Integer> known = List.copyOf(model.epochStarts().keySet());
+        List<Integer> known = List.copyOf(sim.model.epochStarts().keySet());
         if (known.isEmpty()) {
-            return model.end;
+            return sim.model.end;
         }
-        int epochsBack = random.nextInt(Math.min(3, known.size()));
-        tally.count("truncations by epoch");
-        return log().view()
+        int epochsBack = sim.random.nextInt(Math.min(3, known.size()));
+        sim.stats.count("truncations by epoch");
+        return sim.log()
+                .view()
                 .epochEndOffset(known.get(known.size() - 1 - epochsBack))
                 .endOffset();
     }
 
     /** The offset itself where a batch begins, else the start of the batch that holds it. */
     private long holdingOrSelf(long offset) {
-        for (Batch batch : model.batches) {
+        for (Batch batch : sim.model.batches) {
             if (batch.header.baseOffset() <= offset && batch.header.lastOffset() >= offset) {
                 return batch.header.baseOffset();
             }
@@ -427,276 +351,82 @@ final class LogSimulation {
     }
 
     private void advanceStart() throws IOException {
-        if (model.end == model.start) {
+        if (sim.model.end == sim.model.start) {
             return;
         }
-        long offset = model.start + random.nextInt((int) (model.end - model.start) + 1);
+        long offset = sim.model.start + sim.random.nextInt((int) (sim.model.end - sim.model.start) + 1);
         raiseStart(offset);
-        log().advanceLogStart(offset);
-        perhapsStart = 0;
-        model.start = offset;
+        sim.log().advanceLogStart(offset);
+        sim.pendingStart = 0;
+        sim.model.start = offset;
     }
 
-    /** Lets go what chance calls too old or too much. */
+    /** Applies random retention limits. */
     private void retain() throws IOException {
         RetentionConfig retention = new RetentionConfig(
                 true,
-                random.chance(500) ? random.nextInt(300) : RetentionConfig.UNLIMITED,
-                random.chance(500) ? random.nextInt(4 * config.segmentBytes()) : RetentionConfig.UNLIMITED,
+                sim.random.chance(500) ? sim.random.nextInt(300) : RetentionConfig.UNLIMITED,
+                sim.random.chance(500) ? sim.random.nextInt(4 * sim.config.segmentBytes()) : RetentionConfig.UNLIMITED,
                 0);
-        long offset = log().view().firstRetainedOffset(retention, durable, clock.wallMillis(), new ExpiryCheck(0));
+        long offset = sim.log()
+                .view()
+                .firstRetainedOffset(retention, sim.durable, sim.clock.wallMillis(), new ExpiryCheck(0));
         raiseStart(offset);
-        log().deleteSegmentsBefore(offset);
-        model.start = perhapsStart;
-        perhapsStart = 0;
-        assertThat(log().view().logStartOffset()).isEqualTo(model.start);
-        assertThat(offset).isLessThanOrEqualTo(Math.max(durable, log().view().segmentBaseOffset(0)));
-        long kept = log().view().sizeInBytes();
-        assertThat(retention.bytes() >= 0 && kept >= retention.bytes() + mostSegmentBytes && durable == model.end)
+        sim.log().deleteSegmentsBefore(offset);
+        sim.model.start = sim.pendingStart;
+        sim.pendingStart = 0;
+        assertThat(sim.log().view().logStartOffset()).isEqualTo(sim.model.start);
+        assertThat(offset)
+                .isLessThanOrEqualTo(Math.max(sim.durable, sim.log().view().segmentBaseOffset(0)));
+        long kept = sim.log().view().sizeInBytes();
+        assertThat(retention.bytes() >= 0
+                        && kept >= retention.bytes() + mostSegmentBytes
+                        && sim.durable == sim.model.end)
                 .as("%s bytes kept under %s", kept, retention)
                 .isFalse();
     }
 
     private void newEpoch() throws IOException {
-        epoch++;
-        log().assignEpochStart(epoch, model.end);
+        sim.epoch++;
+        sim.log().assignEpochStart(sim.epoch, sim.model.end);
     }
 
-    private void rest() throws IOException {
-        log().releaseResourcesIfIdle();
-        log().releaseResourcesIfIdle();
-        assertThat(log().view().hasIndexesInMemory()).isFalse();
-        if (random.chance(500)) {
-            checkAll();
+    private void releaseIdleResources() throws IOException {
+        sim.log().releaseResourcesIfIdle();
+        sim.log().releaseResourcesIfIdle();
+        assertThat(sim.log().view().hasIndexesInMemory()).isFalse();
+        if (sim.random.chance(500)) {
+            sim.checkAll();
         }
     }
 
     private void closeCleanly() throws IOException {
         endSync();
-        PartitionLog closing = log();
+        PartitionLog closing = sim.log();
         try {
             closing.close(true);
             writeCheckpoints();
-            directory().markCleanShutdown(3);
-            directory().close();
+            sim.directory().markCleanShutdown(3);
+            sim.directory().close();
         } catch (IOException e) {
             throw new LogFailedException("close", e);
         }
-        tally.count("clean stops");
-        durable = model.end;
-        setFaults(DiskFaults.NONE);
-        if (disk != null && random.chance(500)) {
-            disk.losePower();
+        sim.stats.count("clean stops");
+        sim.durable = sim.model.end;
+        sim.setFaults(DiskFaults.NONE);
+        if (sim.disk != null && sim.random.chance(500)) {
+            sim.disk.losePower();
         }
-        start();
-        assertThat(directory().cleanShutdownEpoch()).hasValue(3);
-        assertThat(log().view().logEndOffset()).isEqualTo(model.end);
-        assertThat(log().view().logStartOffset()).isEqualTo(model.start);
-        checkAll();
-    }
-
-    private void kill() throws IOException {
-        if (disk != null && haveNamesFailed(disk)) {
-            losePower();
-            return;
-        }
-        tally.count("kills");
-        startNextProcess();
-        assertThat(log().view().logEndOffset()).isEqualTo(model.end);
-        checkAll();
-    }
-
-    /** After the log has failed, in another process or on a machine that starts anew. */
-    private void openAgain() throws IOException {
-        tally.count("failed and opened again");
-        if (disk == null || haveNamesFailed(disk) || random.chance(500)) {
-            losePower();
-            return;
-        }
-        tally.count("failed and opened again by the next process");
-        startNextProcess();
-        checkAll();
-    }
-
-    private void startNextProcess() throws IOException {
-        syncing = null;
-        setFaults(DiskFaults.NONE);
-        directory().close();
-        if (disk != null) {
-            disk.killProcess();
-        }
-        start();
-    }
-
-    /** A file system that fails to write its names lets nobody change anything until it is mounted anew. */
-    private boolean haveNamesFailed(SimDisk simulated) {
-        return simulated.events().of(DiskEvent.FAILED_NAME) > failedNamesAtStart;
-    }
-
-    private void losePower() throws IOException {
-        if (disk == null) {
-            kill();
-            return;
-        }
-        syncing = null;
-        tally.count("power losses");
-        setFaults(DiskFaults.NONE);
-        disk.setCapacity(Long.MAX_VALUE);
-        disk.losePower();
-        start();
-        checkAll();
-    }
-
-    /** Opens directory and log, and takes over what chance left of what was not durable. */
-    private void start() throws IOException {
-        setFaults(DiskFaults.NONE);
-        injectedAtStart = injected();
-        failedNamesAtStart = disk == null ? 0 : disk.events().of(DiskEvent.FAILED_NAME);
-        openDirectory();
-        PartitionLog opened;
-        try {
-            opened = openLog();
-        } catch (CorruptLogException e) {
-            // Chance can tear a sector so that it does not look torn; a failed sync leaves anything. What was durable
-            // is there.
-            assertThat(disk).as(e.getMessage()).isNotNull();
-            tally.count("cuts by the operator");
-            cutAsAnOperator(e);
-            opened = openLog();
-        }
-        log = opened;
-        LogView view = opened.view();
-        assertThat(view.logEndOffset()).isGreaterThanOrEqualTo(durable);
-        perhaps.forEach(bytes -> model.append(Unpooled.wrappedBuffer(bytes)));
-        perhaps.clear();
-        assertThat(view.logEndOffset()).isLessThanOrEqualTo(Math.max(model.end, view.logStartOffset()));
-        if (view.logEndOffset() < model.end) {
-            tally.count("ends lost that were not durable");
-        }
-        model.truncate(view.logEndOffset());
-        if (durable > model.start) {
-            // Of a log of which nothing was durable the first segments may be lost and later ones be there.
-            assertThat(view.logStartOffset()).isLessThanOrEqualTo(Math.max(model.start, perhapsStart));
-        }
-        perhapsStart = 0;
-        assertThat(view.logStartOffset()).isGreaterThanOrEqualTo(durableStart);
-        model.start = view.logStartOffset();
-        epoch = Math.max(epoch, view.latestEpoch()) + 1;
-        recount();
-    }
-
-    private void openDirectory() throws IOException {
-        LogEnvironment environment = new LogEnvironment(anyDisk, clock, chance, new FileHandleCache(openFilesMax));
-        directory = LogDirectory.open(environment, root);
-    }
-
-    private PartitionLog openLog() throws IOException {
-        return directory().openLog(PARTITION, TOPIC, config, new ProducerStateConfig(Long.MAX_VALUE, 100));
-    }
-
-    /** What the documentation tells an operator to do who has no replica to restore the partition from. */
-    private void cutAsAnOperator(CorruptLogException e) throws IOException {
-        directory().close();
-        try (DiskFile file = anyDisk.openOrCreate(e.file())) {
-            file.truncate(e.position());
-            file.sync();
-        }
-        anyDisk.deleteIfExists(root.resolve("recovery-point-offset-checkpoint"));
-        anyDisk.syncDirectory(root);
-        openDirectory();
-    }
-
-    /**
-     * A bit of a batch turns over while nobody looks. Either the next start finds it and names file and position, or the batch is
-     * given out with a checksum that does not fit; the other batches are as they were.
-     */
-    private void flipBit() throws IOException {
-        SimDisk flipped = disk;
-        Batch victim = model.batches.isEmpty() ? null : model.batches.get(random.nextInt(model.batches.size()));
-        if (flipped == null || victim == null || victim.header.baseOffset() < model.start) {
-            return;
-        }
-        LogView view = log().view();
-        int segment = view.segmentIndexOf(victim.header.baseOffset());
-        Path file = view.segmentFile(segment).path();
-        int position = positionOf(view, segment, victim);
-        kill();
-        int at = position + CHECKSUM_INDEX + random.nextInt(victim.bytes.length - CHECKSUM_INDEX);
-        int bit = random.nextInt(Byte.SIZE);
-        byte[] before = flipped.readAll(file);
-        flipped.flipBit(file, at, bit);
-        directory().close();
-        flipped.killProcess();
-        openDirectory();
-        try {
-            log = openLog();
-            tally.count(
-                    log().view().logEndOffset() == model.end ? "flipped bits left to clients" : "flipped bits cut off");
-            if (log().view().logEndOffset() == model.end) {
-                checks().onlyDamaged(victim);
-            }
-        } catch (CorruptLogException e) {
-            tally.count("flipped bits found at the start");
-            assertThat(e.file()).isEqualTo(file);
-            // Where no checksum is looked at, a batch that claims other offsets is noticed at the one after it.
-            boolean inOffsets = at - position >= LAST_OFFSET_INDEX && at - position < LAST_OFFSET_INDEX + Integer.BYTES;
-            assertThat(e.position()).isBetween((long) position, inOffsets ? Integer.MAX_VALUE : (long) position);
-        }
-        // Restored from another replica.
-        try (DiskFile restored = flipped.openOrCreate(file)) {
-            restored.write(0, ByteBuffer.wrap(before));
-            restored.sync();
-        }
-        kill();
-    }
-
-    private static int positionOf(LogView view, int segment, Batch batch) throws IOException {
-        try (LogReader.Lookup lookup = new LogReader.Lookup(view, segment)) {
-            return lookup.positionOf(batch.header.baseOffset());
-        }
-    }
-
-    /** The sequences that producers must go on with. */
-    private void recount() {
-        nextSequences.clear();
-        model.recentOfProducers()
-                .forEach((id, recent) ->
-                        nextSequences.put(id, recent.getLast().header.lastSequence() + 1));
-    }
-
-    private void checkAll() throws IOException {
-        checks().all();
-    }
-
-    private LogChecks checks() {
-        return new LogChecks(log(), model, random, epoch, config.segmentBytes());
+        sim.start();
+        assertThat(sim.directory().cleanShutdownEpoch()).hasValue(3);
+        assertThat(sim.log().view().logEndOffset()).isEqualTo(sim.model.end);
+        assertThat(sim.log().view().logStartOffset()).isEqualTo(sim.model.start);
+        sim.checkAll();
     }
 
     private static byte[] toArray(ByteBuf buffer) {
         byte[] bytes = new byte[buffer.readableBytes()];
         buffer.getBytes(buffer.readerIndex(), bytes);
         return bytes;
-    }
-
-    private void setFaults(DiskFaults newFaults) {
-        if (disk != null) {
-            disk.setFaults(newFaults);
-        }
-    }
-
-    private PartitionLog log() {
-        PartitionLog current = log;
-        if (current == null) {
-            throw new IllegalStateException("no log is open");
-        }
-        return current;
-    }
-
-    private LogDirectory directory() {
-        LogDirectory current = directory;
-        if (current == null) {
-            throw new IllegalStateException("no directory is open");
-        }
-        return current;
     }
 }

@@ -19,8 +19,8 @@ import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of a log against a model, on disks that misbehave; see {@link LogSimulation} for what must hold. The same
- * ones in every run, or as many and from such a seed on as {@code rowlock.log.histories} and {@code rowlock.log.seed} say.
+ * Checks random histories of a log against a model, on faulty disks. {@link LogSimulation} has the invariants. The
+ * seeds are fixed unless {@code rowlock.log.histories} and {@code rowlock.log.seed} set their number and the first one.
  */
 class LogSimulationTest {
 
@@ -36,11 +36,11 @@ class LogSimulationTest {
             Map.entry("truncations by epoch", 1_000),
             Map.entry("deletions of segments", 2_000),
             Map.entry("ends lost that were not durable", 10_000),
-            Map.entry("writes taken back on a full disk", 1_000),
+            Map.entry("writes rolled back on a full disk", 1_000),
             Map.entry("failed and opened again by the next process", 500),
             Map.entry("flipped bits found at the start", 200),
             Map.entry("flipped bits left to clients", 50),
-            Map.entry("cuts by the operator", 10));
+            Map.entry("truncations by the operator", 10));
 
     private static final Map<DiskEvent, Integer> OF_THE_DISK_AT_LEAST = Map.of(
             DiskEvent.FAILED_WRITE, 500,
@@ -57,19 +57,19 @@ class LogSimulationTest {
     void keepsWhatIsDurableWhateverTheDiskDoes() {
         int count = Integer.getInteger("rowlock.log.histories", HISTORIES);
         long first = Long.getLong("rowlock.log.seed", 0);
-        SimulationStats tally = new SimulationStats();
-        // Recovery warns of every cut; that is its duty, and a hundred thousand lines.
+        SimulationStats stats = new SimulationStats();
+        // Recovery warns of every truncation, which would print about 100,000 lines.
         try (QuietLog quiet = new QuietLog("io.rowlock.log")) {
             for (long seed = first; seed < first + count; seed++) {
-                tally.add(run(seed));
+                stats.add(run(seed));
             }
         }
-        System.out.println("Histories of logs from seed " + first + " on: " + tally);
+        System.out.println("Histories of logs from seed " + first + " on: " + stats);
         if (count >= HISTORIES) {
             AT_LEAST.forEach((what, least) ->
-                    assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 10_000));
+                    assertThat(stats.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 10_000));
             OF_THE_DISK_AT_LEAST.forEach((what, least) ->
-                    assertThat(tally.of(what)).as(what.name()).isGreaterThanOrEqualTo((long) count * least / 10_000));
+                    assertThat(stats.of(what)).as(what.name()).isGreaterThanOrEqualTo((long) count * least / 10_000));
         }
     }
 
@@ -78,7 +78,7 @@ class LogSimulationTest {
             return new LogSimulation(seed).run(STEPS);
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError(
-                    "History " + seed + " went wrong. Once more, it alone: "
+                    "History " + seed + " failed. To repeat it: "
                             + "mvn -pl src/log -am test -Dtest=LogSimulationTest#keepsWhatIsDurableWhateverTheDiskDoes"
                             + " -Drowlock.log.histories=1 -Drowlock.log.seed="
                             + seed,

@@ -3,7 +3,7 @@ package io.rowlock.log;
 import java.io.IOException;
 import java.util.function.LongPredicate;
 
-/** Runs in a {@link Mutant}: whether a history goes wrong there. */
+/** Runs inside a {@code Mutant}, and tests whether the history with a given seed fails. */
 public final class MutantHistory implements LongPredicate {
 
     private static final int STEPS = 60;

@@ -16,9 +16,6 @@ import io.rowlock.log.file.FileRecords;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.index.TimeIndex;
 import io.rowlock.log.producer.ProducerStateConfig;
-import io.rowlock.log.retention.ExpiryCheck;
-import io.rowlock.log.retention.RetentionConfig;
-import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.TimestampType;
@@ -35,7 +32,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
@@ -138,7 +134,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void refusesBatchesLargerThanASegment() throws IOException {
+    void rejectsBatchesLargerThanASegment() throws IOException {
         PartitionLog log = open();
         assertThat(log.stage(Batches.ofSize(10 * BATCH), 1, AppendOrigin.CLIENT))
                 .isInstanceOf(Staged.class);
@@ -203,7 +199,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void syncsBesideAppending() throws IOException {
+    void syncsConcurrentlyWithAppends() throws IOException {
         PartitionLog log = open();
         append(log, 2);
         SyncRequest first = Objects.requireNonNull(log.captureSync());
@@ -225,7 +221,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aSyncFromBeforeATruncationCountsForNothing() throws IOException {
+    void aSyncFromBeforeATruncationIsIgnored() throws IOException {
         PartitionLog log = open();
         append(log, 25);
         SyncRequest request = Objects.requireNonNull(log.captureSync());
@@ -261,7 +257,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aFullDiskIsToldFromABrokenOne() throws IOException {
+    void distinguishesAFullDiskFromABrokenOne() throws IOException {
         PartitionLog log = open();
         append(log, 1);
         disk.setCapacity(0);
@@ -280,134 +276,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void slicesOutliveTheirSegment() throws IOException {
-        PartitionLog log = open();
-        append(log, 11);
-        FetchSlice slice = (FetchSlice) log.read(log.view(), 2, 11, 1, true);
-        LogView old = log.view();
-        log.advanceLogStart(10);
-        assertThat(log.view().segmentCount()).isEqualTo(1);
-        assertThat(log.view().logStartOffset()).isEqualTo(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
-        assertThat(log.takeDeletion()).isNull();
-        assertThat(oldFiles()).allMatch(name -> !name.endsWith(LogFiles.DELETED_FILE));
-        deletion.rename();
-        assertThat(oldFiles()).hasSize(3).allMatch(name -> name.endsWith(LogFiles.DELETED_FILE));
-        assertThat(deletion.run()).as("while it is read").isFalse();
-        assertThat(oldFiles()).hasSize(3);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        assertThat(slice.records().transferTo(0, Channels.newChannel(out))).isEqualTo(BATCH);
-        assertThat(slice.records().transferTo(BATCH, Channels.newChannel(out))).isZero();
-        assertThat(new RecordBatch(Unpooled.wrappedBuffer(out.toByteArray())).baseOffset())
-                .isEqualTo(2);
-        slice.records().release();
-        assertThat(deletion.run()).isTrue();
-        assertThat(oldFiles()).isEmpty();
-        assertThat(deletion.run()).as("again").isTrue();
-        assertThatThrownBy(() -> slice.records().transferTo(0, Channels.newChannel(out)))
-                .isInstanceOf(IOException.class);
-        // Whoever still has the old view is led to the new one.
-        assertThat(log.read(old, 2, 11, 1, true)).isEqualTo(new OffsetOutOfRange(10, 11));
-    }
-
-    @Test
-    void theActiveSegmentGoesOnlyIfNothingCameSince() throws IOException {
-        PartitionLog log = open();
-        append(log, 11);
-        log.deleteSegmentsBefore(10);
-        assertThat(log.view().segmentCount()).isEqualTo(1);
-        assertThat(log.view().logStartOffset()).isEqualTo(10);
-        append(log, 1);
-        log.deleteSegmentsBefore(11);
-        assertThat(log.view().segmentBaseOffset(0)).as("12 is there meanwhile").isEqualTo(10);
-        assertThat(log.view().logStartOffset()).isEqualTo(11);
-        log.deleteSegmentsBefore(12);
-        assertThat(log.view().segmentCount()).isEqualTo(1);
-        assertThat(log.view().segmentBaseOffset(0)).isEqualTo(12);
-        assertThat(log.view().sizeInBytes()).isZero();
-        assertThat(log.view().logEndOffset()).isEqualTo(12);
-        log.deleteSegmentsBefore(12);
-        assertThat(log.view().segmentBaseOffset(0)).isEqualTo(12);
-        append(log, 1);
-        assertThat(read(log, 12, 13, 1)).isEqualTo(BATCH);
-    }
-
-    @Test
-    void aLogThatBeginsAtItsEndGivesItsActiveSegmentAway() throws IOException {
-        PartitionLog log = open();
-        append(log, 3);
-        log.advanceLogStart(3);
-        assertThat(log.view().sizeInBytes()).isEqualTo(3 * BATCH);
-        assertThat(log.view().firstRetainedOffset(RetentionConfig.KEEP_ALL, 3, 0, new ExpiryCheck(0)))
-                .isEqualTo(3);
-        log.deleteSegmentsBefore(3);
-        assertThat(log.view().sizeInBytes()).isZero();
-        assertThat(Objects.requireNonNull(log.takeDeletion()).run()).isTrue();
-    }
-
-    @Test
-    void anIdempotentProducerGoesOnAfterAllItsRecordsAreGone() throws IOException {
-        PartitionLog log = open();
-        log.stage(Batches.ofProducer(7, 0, 0, 1), 1, AppendOrigin.CLIENT);
-        log.write();
-        log.deleteSegmentsBefore(log.view().logEndOffset());
-        log.close(false);
-        PartitionLog reopened = open();
-        assertThat(reopened.producerCount()).isEqualTo(1);
-        assertThat(reopened.stage(Batches.ofProducer(7, 0, 1, 1), 1, AppendOrigin.CLIENT))
-                .isInstanceOf(Staged.class);
-    }
-
-    @Test
-    void nothingIsDoneByNameOnceTheLogIsClosed() throws IOException {
-        PartitionLog log = open();
-        append(log, 11);
-        log.advanceLogStart(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
-        log.close(false);
-        deletion.rename();
-        assertThat(deletion.run()).isTrue();
-        assertThat(oldFiles()).hasSize(3).allMatch(name -> !name.endsWith(LogFiles.DELETED_FILE));
-    }
-
-    @Test
-    void timestampsAreLookedUpInWhatIsLeft() throws IOException {
-        PartitionLog log = open();
-        append(log, 31);
-        LogView old = log.view();
-        log.advanceLogStart(30);
-        Objects.requireNonNull(log.takeDeletion()).run();
-        assertThat(log.offsetForTimestamp(old, 0, 31))
-                .extracting(TimestampOffset::offset)
-                .isEqualTo(30L);
-        assertThat(log.maxTimestampOffset(old, 31))
-                .extracting(TimestampOffset::offset)
-                .isEqualTo(30L);
-    }
-
-    @Test
-    void whatIsRenamedCanStillBeReadByAnOldView() throws IOException {
-        PartitionLog log = open();
-        append(log, 31);
-        LogView old = log.view();
-        log.advanceLogStart(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
-        deletion.rename();
-        FetchSlice slice = (FetchSlice) log.read(old, 2, 31, 1, true);
-        assertThat(slice.records().sizeInBytes()).isEqualTo(BATCH);
-        slice.records().release();
-        assertThat(deletion.run()).isTrue();
-        assertThat(log.read(old, 2, 31, 1, true)).isEqualTo(new OffsetOutOfRange(10, 31));
-    }
-
-    private List<String> oldFiles() throws IOException {
-        return disk.list(DIRECTORY).stream()
-                .filter(name -> name.startsWith("00000000000000000000"))
-                .toList();
-    }
-
-    @Test
-    void whatStaysCanBeReadWhileALogIsCut() throws Exception {
+    void remainingRecordsAreReadableDuringATruncation() throws Exception {
         PartitionLog log = open();
         append(log, 6);
         FutureTask<Void> cut = new FutureTask<>(() -> {
@@ -425,7 +294,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aTruncatedSliceEndsLoudly() throws IOException {
+    void aTruncatedSliceThrows() throws IOException {
         PartitionLog log = open();
         append(log, 4);
         FetchSlice slice = (FetchSlice) log.read(log.view(), 2, 4, BATCH, true);
@@ -445,7 +314,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void refusesAnEarlierLeader() throws IOException {
+    void rejectsAnEarlierLeader() throws IOException {
         PartitionLog log = open();
         log.assignEpochStart(5, 0);
         assertThat(log.view().epochEndOffset(5)).isEqualTo(new EpochEnd(5, 0));

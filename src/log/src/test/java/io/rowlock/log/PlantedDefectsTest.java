@@ -9,7 +9,7 @@ import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The histories of {@link LogSimulationTest} find each of these defects, long before they are through. */
+/** Shows that the histories of {@link LogSimulationTest} detect each of these planted defects. */
 class PlantedDefectsTest {
 
     /** {@link LogSimulationTest} runs these without a defect in both tiers. */
@@ -18,7 +18,7 @@ class PlantedDefectsTest {
     private final QuietLog quiet = new QuietLog("io.rowlock.log");
 
     @AfterEach
-    void logAgain() {
+    void restoreLogging() {
         quiet.close();
     }
 
@@ -41,7 +41,7 @@ class PlantedDefectsTest {
         assertFound(
                 "an index ahead of the data",
                 mutant(
-                        "IndexLoader",
+                        "index.IndexLoader",
                         "int position = entries.position(i);",
                         "int position = entries.position(i);"
                                 + " if (offset > previousOffset && position > previousPosition && position < size) {"
@@ -55,7 +55,7 @@ class PlantedDefectsTest {
     void theLengthInAHeaderIsTrusted() throws ReflectiveOperationException, IOException {
         assertFound(
                 "a trusted length",
-                mutant("BatchScanner", "if (size > limit - position) {", "if (size > Integer.MAX_VALUE) {"));
+                mutant("file.BatchScanner", "if (size > limit - position) {", "if (size > Integer.MAX_VALUE) {"));
     }
 
     @Test
@@ -73,7 +73,10 @@ class PlantedDefectsTest {
     void thePageCacheIsBelievedAfterAFailedSync() throws ReflectiveOperationException, IOException {
         assertFound(
                 "a forgotten failure of a sync",
-                mutant("LogRecovery", "if (names.contains(LogFiles.SYNC_FAILED)) {", "if (names.isEmpty()) {"));
+                mutant(
+                        "recovery.LogRecovery",
+                        "if (names.contains(LogFiles.SYNC_FAILED)) {",
+                        "if (names.isEmpty()) {"));
     }
 
     private static Mutant mutant(String className, String from, String to) throws IOException {

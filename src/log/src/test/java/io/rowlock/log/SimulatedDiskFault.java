@@ -8,7 +8,7 @@ import io.rowlock.testkit.SimDisk;
 import java.time.Duration;
 import java.util.Set;
 
-/** What a history's disk does besides dying now and then. */
+/** The kind of disk fault that a history injects in addition to crashes. */
 enum SimulatedDiskFault {
     NONE,
     FAILING,

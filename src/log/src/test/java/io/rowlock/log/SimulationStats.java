@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Counts what happened in histories: a test that finds nothing must show that there was something to find. */
+/** Counts the events of simulated histories, so that a passing test can show that the faults occurred. */
 final class SimulationStats {
 
     private final Map<String, Long> counts = new TreeMap<>();

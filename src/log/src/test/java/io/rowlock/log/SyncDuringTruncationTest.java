@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a sync was to cover is covered by the next one if a truncation came beside it. */
+/** If a truncation overlaps a sync, the next sync covers the work of the first. */
 class SyncDuringTruncationTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
@@ -57,7 +57,7 @@ class SyncDuringTruncationTest {
     }
 
     @Test
-    void aCheckpointFromBeforeACutIsNotWrittenAfterIt() throws IOException {
+    void aCheckpointFromBeforeATruncationIsNotWritten() throws IOException {
         LogDirectory directory = LogDirectory.open(environment, Path.of("/data"));
         PartitionLog log = open(directory);
         append(log, 1, 10);
@@ -77,7 +77,7 @@ class SyncDuringTruncationTest {
     }
 
     @Test
-    void aLogStartFromBeforeACutIsNotWrittenAfterIt() throws IOException {
+    void aLogStartFromBeforeATruncationIsNotWritten() throws IOException {
         LogDirectory directory = LogDirectory.open(environment, Path.of("/data"));
         PartitionLog log = open(directory);
         append(log, 1, 12);

@@ -10,14 +10,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An owner that works on the threads which bring it work, one at a time: what comes while one of them works is done by that
- * one. So a task that an event loop hands over, and the answer to it, cost no switch of threads. A thread of the owner's own
- * does what may block, and what there is too much of; and everything for a while after a host was held up, as by a disk that
- * takes no more dirty pages.
+ * An {@link OwnerExecutor} that runs tasks on the submitting threads, called hosts, one thread at a time. The active
+ * thread also runs the tasks that arrive meanwhile. A task from an event loop and its response therefore need no thread
+ * switch.
+ *
+ * <p>A dedicated thread runs blocking tasks and long backlogs. It also runs all tasks for a while after a host has
+ * stalled, for example because the kernel throttled its writes.
  */
 public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
 
-    /** A host has other things to do: beyond so many tasks in a row the owner's own thread goes on. */
+    /** After this many consecutive tasks on a host, the dedicated thread takes over. */
     static final int HOSTED_TASKS_MAX = 256;
 
     /** A task that may run on a host. */
@@ -35,20 +37,20 @@ public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
     private volatile long avoidSince;
 
     /**
-     * Starts the owner's own thread.
+     * Starts the dedicated thread.
      *
-     * @param heldUp a host that needs so long for what there is to do was held up
-     * @param avoid for how long hosts are left alone then
-     * @param uncaught gets what a task throws, on the thread that ran it; the owner goes on with the next task
+     * @param stall a host that needs longer than this to drain the queue counts as stalled
+     * @param avoid how long hosts are not used after a stall
+     * @param uncaught receives a task's exception on the thread that ran it; the next task still runs
      */
-    public CallerRunsOwner(String threadName, Duration heldUp, Duration avoid, Consumer<Throwable> uncaught) {
-        this.stallNanos = heldUp.toNanos();
+    public CallerRunsOwner(String threadName, Duration stall, Duration avoid, Consumer<Throwable> uncaught) {
+        this.stallNanos = stall.toNanos();
         this.avoidNanos = avoid.toNanos();
         this.uncaught = uncaught;
         this.own = new SingleThreadOwner(threadName, Duration.ZERO, uncaught);
     }
 
-    /** Runs {@code task}, which may block, on the owner's own thread. */
+    /** Runs {@code task}, which may block, on the dedicated thread. */
     @Override
     public void execute(Runnable task) {
         queue.add(task);
@@ -60,7 +62,7 @@ public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
     @Override
     public void execute(Runnable task, Executor host) {
         queue.add(new NonBlockingTask(task));
-        // Reading first keeps the line shared between processors while somebody works.
+        // Reading before the CAS avoids cache line contention while another thread is active.
         if (busy.get() || !busy.compareAndSet(false, true)) {
             return;
         }
@@ -101,11 +103,11 @@ public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
         if (!isOwner()) {
             throw new IllegalStateException("not on the owner");
         }
-        // At its place in the queue, so that those who never wait for an answer cannot keep it from its turn.
+        // Queued like any task, so that a steady stream of new tasks cannot starve it.
         queue.add(new NonBlockingTask(task));
     }
 
-    /** Runs what is queued and ends the owner's own thread; hosts must be done by now. */
+    /** Runs the queued tasks and stops the dedicated thread. No host may still be active. */
     @Override
     public void close() {
         own.close();
@@ -128,7 +130,7 @@ public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
         work(false);
     }
 
-    /** Returns whether everything is done; otherwise the caller passes on what is left, and {@link #busy} with it. */
+    /** Returns whether the queue was drained. Otherwise {@link #busy} stays set, and the caller hands the rest over. */
     private boolean work(boolean hosted) {
         int ran = 0;
         do {
@@ -139,7 +141,7 @@ public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
                     return false;
                 }
                 queue.remove();
-                run(next instanceof NonBlockingTask quick ? quick.task() : (Runnable) next);
+                run(next instanceof NonBlockingTask nonBlocking ? nonBlocking.task() : (Runnable) next);
                 ran++;
             }
             worker = null;
@@ -147,7 +149,9 @@ public final class CallerRunsOwner implements OwnerExecutor, AutoCloseable {
         return true;
     }
 
-    /** Whoever queues while somebody works leaves it to them: look again after saying that nobody does. */
+    /**
+     * Clears {@link #busy}, then checks the queue again, because a submitter that saw the flag relies on this thread.
+     */
     private boolean hasMoreWork() {
         if (!queue.isEmpty()) {
             return true;

@@ -1,6 +1,6 @@
 package io.rowlock.ports;
 
-/** Both kinds of time. Thread-safe. */
+/** A source of wall-clock time and monotonic time. Thread-safe. */
 public interface Clock {
 
     /** Wall-clock time in milliseconds since 1970-01-01 UTC; may jump either way. For timestamps that people read. */

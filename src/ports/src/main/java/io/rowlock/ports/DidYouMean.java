@@ -5,14 +5,14 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Finds the name that someone who misspelt one probably meant. */
+/** Suggests a known name for a misspelled one. */
 public final class DidYouMean {
 
     private DidYouMean() {}
 
     /**
-     * The known name with the fewest edits (insert, drop, change or swap of neighbours) from {@code name}, if they are at
-     * most a third of its length and at least one is allowed; of equals the first in alphabetical order.
+     * Returns the known name with the smallest edit distance to {@code name}, counting an adjacent swap as one edit.
+     * The distance may be at most a third of the name's length, or 1 for short names. Ties are broken alphabetically.
      */
     public static Optional<String> nearest(String name, Collection<String> known) {
         int limit = Math.max(1, name.length() / 3);

@@ -8,9 +8,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system. Paths are values only; nothing but an adapter of this port passes them to the operating system.
- * Thread-safe. A file's content and length survive a crash once {@link DiskFile#sync()} returned; that a file exists,
- * was renamed or was deleted survives once {@link #syncDirectory(Path)} returned for its directory.
+ * A file system. Only implementations of this interface pass paths to the operating system. Thread-safe.
+ *
+ * <p>A file's content and length are durable after {@link DiskFile#sync()}. Its creation, rename or deletion is durable
+ * after {@link #syncDirectory(Path)} on its directory.
  */
 public interface Disk {
 
@@ -24,8 +25,8 @@ public interface Disk {
     byte[] readAll(Path file) throws IOException;
 
     /**
-     * Replaces a small file in one step: writes a temporary neighbour, syncs it, renames it over {@code file} and syncs
-     * the directory. After a crash the file has either its old or its new content.
+     * Replaces a small file atomically: writes and syncs a temporary file, renames it over {@code file}, and syncs the
+     * directory. After a crash the file has either its old or its new content.
      */
     void replace(Path file, byte[] content) throws IOException;
 
@@ -57,13 +58,10 @@ public interface Disk {
     /** Bytes that can still be written to the file system that holds {@code path}. */
     long usableBytes(Path path) throws IOException;
 
-    /** Bytes that the file system which holds {@code path} has in all, written or not. */
+    /** The total size of the file system that holds {@code path}, in bytes. */
     long totalBytes(Path path) throws IOException;
 
-    /**
-     * Names the memory that holds what is written and not synced: another name, now or in a later process, means that it may be
-     * gone. One line of text.
-     */
+    /** Identifies the current page cache, as one line of text. If the id changes, unsynced writes may be lost. */
     String pageCacheId();
 
     /**

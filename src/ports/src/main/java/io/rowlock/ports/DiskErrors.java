@@ -18,7 +18,9 @@ final class DiskErrors {
         this.system = system;
     }
 
-    /** Names need room too: creating, renaming and syncing a directory fail in the same way as writing does. */
+    /**
+     * Maps a failure to a specific exception. Creating, renaming and syncing a directory can also fail on a full disk.
+     */
     IOException classify(IOException e) {
         if (system.is(Kind.NO_SPACE, e)) {
             return new DiskFullException(String.valueOf(e.getMessage()), e);

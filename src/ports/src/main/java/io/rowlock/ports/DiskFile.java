@@ -25,7 +25,7 @@ public interface DiskFile extends Closeable {
     /** Reads into {@code target} from {@code position} on until it is full or the file ends; returns the bytes read. */
     int read(long position, ByteBuffer target) throws IOException;
 
-    /** Cuts the file to {@code size} bytes if it is longer. */
+    /** Truncates the file to {@code size} bytes if it is longer. */
     void truncate(long size) throws IOException;
 
     /**
@@ -41,8 +41,8 @@ public interface DiskFile extends Closeable {
     long transferTo(long position, long count, WritableByteChannel target) throws IOException;
 
     /**
-     * Waits until up to {@code count} bytes from {@code position} on are in the page cache, and fails as reading them would; returns how
-     * many these are, which is 0 only at the end of the file.
+     * Loads up to {@code count} bytes starting at {@code position} into the page cache, and fails as a read would.
+     * Returns the bytes loaded, which is 0 only at the end of the file.
      */
     default long readAhead(long position, long count) throws IOException {
         return transferTo(position, count, Channels.newChannel(OutputStream.nullOutputStream()));

@@ -3,23 +3,24 @@ package io.rowlock.ports;
 import java.util.concurrent.Executor;
 
 /**
- * One thread at a time (or what stands for one in a simulation) that owns a set of mutable objects: whoever wants to change
- * one of them hands over a task. Tasks run in the order they were handed over, one at a time; what one task wrote the
- * next one sees.
+ * A serial executor that owns a set of mutable objects. Other threads change those objects by submitting tasks.
+ *
+ * <p>Tasks run one at a time in submission order, and each sees the writes of the previous ones. The thread that is
+ * running a task is called the owner thread.
  */
 public interface OwnerExecutor extends Executor {
 
     /**
-     * As {@link #execute(Runnable)}, for a task that does not block: if the owner is idle it may run it, and what else it can
-     * do without blocking, as a task of {@code host}, which spares the switch to another thread.
+     * Like {@link #execute(Runnable)}, for a non-blocking task. An idle owner may run it, and other non-blocking tasks,
+     * on {@code host} to avoid a thread switch.
      *
-     * @param host where the caller runs: its event loop, or the caller itself ({@code Runnable::run})
+     * @param host the caller's event loop, or {@code Runnable::run} for the calling thread
      */
     default void execute(Runnable task, Executor host) {
         execute(task);
     }
 
-    /** Whether the caller runs on this owner: the check behind assertions of confinement. */
+    /** Whether the caller runs on this owner. Used to assert thread confinement. */
     boolean isOwner();
 
     /**

@@ -2,7 +2,7 @@ package io.rowlock.ports;
 
 import java.util.UUID;
 
-/** Chance. Thread-safe. */
+/** A source of random numbers. Thread-safe. */
 public interface RandomSource {
 
     /** Any long, uniformly. */

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** The machine's file system, through {@link FileChannel}. */
 public final class RealDisk implements Disk {
 
-    /** Linux makes a new one whenever the machine starts. */
+    /** Linux generates a new id at each boot. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final String pageCacheId = bootId();
     private final DiskErrors errors = new DiskErrors(SystemErrors.load());
 
-    /** Where the machine cannot be asked, every process counts as having met another one: that is always safe. */
+    /** Falls back to a random id, so that each process assumes a new page cache. That is always safe. */
     private static String bootId() {
         try {
             return Files.readString(BOOT_ID).strip();
@@ -98,7 +98,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        // Mostly it is there, which the JDK finds out by an exception: at a start, once for each partition.
+        // It usually exists. The JDK would find that out through an exception, once per partition at startup.
         if (Files.isDirectory(directory)) {
             return;
         }
@@ -167,7 +167,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public long usableBytes(Path path) throws IOException {
-        // One system call; but it gives 0 for an error too, and then the slow way says what it is.
+        // The fast call returns 0 on errors too. The slow one then throws the cause.
         long usable = isNative(path) ? path.toFile().getUsableSpace() : 0;
         return usable > 0 ? usable : Files.getFileStore(path).getUsableSpace();
     }
@@ -188,7 +188,7 @@ public final class RealDisk implements Disk {
         if (!Files.exists(file)) {
             return false;
         }
-        // Shared, and let go at once: a node that starts at this very moment might be refused, and start again.
+        // The shared lock is released at once. A node that starts at the same moment may be rejected and must retry.
         try (LockFile lock = LockFile.tryShared(file)) {
             return lock == null;
         }

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
 /**
- * A file behind a {@link FileChannel}. Threads that use it must not be interrupted: an interrupt during an operation
- * closes the channel for everybody.
+ * A {@link DiskFile} backed by a {@link FileChannel}. Threads that use it must not be interrupted, because an interrupt
+ * during an operation closes the channel for all threads.
  */
 final class RealDiskFile implements DiskFile {
 
@@ -20,7 +20,7 @@ final class RealDiskFile implements DiskFile {
     private final Path path;
     private final DiskErrors errors;
 
-    /** Where the channel stands: only gathering writes use and move it, and only the one writing thread calls them. */
+    /** The channel's position. Only gathering writes use it, and only the single writer thread makes them. */
     private long writePosition = -1;
 
     RealDiskFile(FileChannel channel, Path path, DiskErrors errors) {
@@ -55,7 +55,7 @@ final class RealDiskFile implements DiskFile {
         }
     }
 
-    /** A gathering write has no position of its own: it goes where the channel stands. */
+    /** A gathering write takes no position argument, so it uses the channel's position. */
     private void writeAll(long position, ByteBuffer[] buffers) throws IOException {
         if (writePosition != position) {
             channel.position(position);
@@ -109,7 +109,7 @@ final class RealDiskFile implements DiskFile {
         return channel.transferTo(position, count, target);
     }
 
-    /** What Linux is to send to the null device it reads from the disk, and copies nowhere. */
+    /** On Linux, a transfer to {@code /dev/null} reads the pages from disk without copying them. */
     @Override
     public long readAhead(long position, long count) throws IOException {
         if (!LINUX) {
@@ -119,7 +119,7 @@ final class RealDiskFile implements DiskFile {
         try {
             nowhere = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.WRITE);
         } catch (IOException noDescriptorLeft) {
-            // That says nothing of this file, which can be read all the same.
+            // This failure does not concern the file, which is still readable.
             return DiskFile.super.readAhead(position, count);
         }
         try (nowhere) {

@@ -12,9 +12,9 @@ public interface Scheduler {
     Timer schedule(Duration delay, Runnable task);
 
     /**
-     * Runs {@code task} once, after {@code period} (positive) or sooner: for what looks at something again and again, and asks for this each
-     * time. It then runs once in each period, together with all others whose periods divide or are multiples of it, so that a process at
-     * rest is woken once for all of them.
+     * Runs {@code task} once, at the next multiple of the positive {@code period}. A periodic task calls this after
+     * each run. Tasks whose periods divide each other then run together, so an idle process wakes up only once for all
+     * of them.
      */
     default Timer scheduleAligned(Duration period, Runnable task) {
         return schedule(period, task);
@@ -23,7 +23,7 @@ public interface Scheduler {
     /** A task that has not run yet. */
     interface Timer {
 
-        /** Keeps the task from running. Returns false if it has run, is running or was cancelled already. */
+        /** Cancels the task. Returns false if it has run, is running or was already cancelled. */
         boolean cancel();
     }
 }

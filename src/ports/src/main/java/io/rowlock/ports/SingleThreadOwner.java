@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * An owner that is one thread. A thread switch costs more than most tasks, so a producer wakes the thread only if it is
- * parked, and the thread looks for more work for a moment ({@code linger}) before it parks.
+ * An {@link OwnerExecutor} with one dedicated thread. A thread switch costs more than most tasks. So a submitter wakes
+ * the thread only if it is parked, and the thread spins for {@code linger} before it parks.
  */
 public final class SingleThreadOwner implements OwnerExecutor, AutoCloseable {
 
@@ -27,8 +27,8 @@ public final class SingleThreadOwner implements OwnerExecutor, AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param linger how long to look for more work before parking; zero parks at once
-     * @param uncaught gets what a task throws, on the owner's thread; the owner goes on with the next task
+     * @param linger how long to spin for more work before parking; zero parks at once
+     * @param uncaught receives a task's exception on the owner thread; the next task still runs
      */
     public SingleThreadOwner(String threadName, Duration linger, Consumer<Throwable> uncaught) {
         this.lingerNanos = linger.toNanos();
@@ -63,7 +63,7 @@ public final class SingleThreadOwner implements OwnerExecutor, AutoCloseable {
         if (!isOwner()) {
             throw new IllegalStateException("not on " + thread.getName());
         }
-        // In the queue itself, so that hooks come to their turn however fast work arrives.
+        // Queued like any task, so that a steady stream of new tasks cannot starve the hooks.
         if (afterBatch.isEmpty()) {
             queue.add(this::runHooks);
         }
@@ -80,8 +80,8 @@ public final class SingleThreadOwner implements OwnerExecutor, AutoCloseable {
     }
 
     /**
-     * Refuses further tasks, runs those that are queued and ends the thread. Waits for the end unless called on the
-     * owner itself.
+     * Rejects further tasks, runs the queued ones and stops the thread. Waits for that unless called on the owner
+     * thread.
      */
     @Override
     public void close() {
@@ -139,14 +139,14 @@ public final class SingleThreadOwner implements OwnerExecutor, AutoCloseable {
             } while (System.nanoTime() - until < 0);
         }
         parked = true;
-        // Whoever queued before seeing the flag did not wake this thread: look again, now that it is set.
+        // A submitter that did not see the flag did not unpark this thread, so check the queue again.
         if (queue.isEmpty() && !closed) {
             LockSupport.park(this);
         }
         parked = false;
         // An interrupt would make every following park return at once.
         if (Thread.interrupted()) {
-            uncaught.accept(new InterruptedException(thread.getName() + " was interrupted; it goes on"));
+            uncaught.accept(new InterruptedException(thread.getName() + " was interrupted and continues to run"));
         }
     }
 

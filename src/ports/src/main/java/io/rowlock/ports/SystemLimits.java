@@ -3,12 +3,12 @@ package io.rowlock.ports;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What the operating system lets this process have. */
+/** The operating system's resource limits for this process. */
 public final class SystemLimits {
 
     private SystemLimits() {}
 
-    /** How many files, connections included, may be open at once ({@code ulimit -n}); the largest number where that is unknown. */
+    /** The file descriptor limit ({@code ulimit -n}), or {@link Long#MAX_VALUE} if it is unknown. */
     public static long openFilesMax() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()

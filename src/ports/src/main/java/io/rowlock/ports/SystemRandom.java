@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The machine's chance: fast for numbers, cryptographically strong for ids, which nobody may guess. */
+/** The real {@link RandomSource}: fast for numbers, and cryptographically strong for ids, which must be unguessable. */
 public final class SystemRandom implements RandomSource {
 
     private final SecureRandom secure = new SecureRandom();

@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One daemon thread that runs due tasks. Closing drops what has not run. */
+/** A {@link Scheduler} with one daemon thread. Closing it drops the pending tasks. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor executor;

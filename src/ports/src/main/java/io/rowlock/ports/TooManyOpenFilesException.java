@@ -3,7 +3,7 @@ package io.rowlock.ports;
 import java.io.IOException;
 import java.io.Serial;
 
-/** The process, or the system, may open no more files at this moment: closing others helps. */
+/** Thrown when the process or the system has no free file descriptors. Closing other files helps. */
 public final class TooManyOpenFilesException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;

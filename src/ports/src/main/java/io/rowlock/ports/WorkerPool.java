@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Threads for what blocks: a fixed number, or as many as there is work for. Threads start when they are first needed and end when there is nothing to do. */
+/** A fixed or unbounded thread pool for blocking tasks. Threads start on demand and stop when idle. */
 public final class WorkerPool implements Executor, AutoCloseable {
 
     private static final int IDLE_SECONDS = 30;
@@ -18,8 +18,8 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private final Consumer<Throwable> uncaught;
 
     /**
-     * @param name of the threads, before their number
-     * @param uncaught gets what a task throws, on the task's thread
+     * @param name the prefix of the thread names
+     * @param uncaught receives a task's exception on the task's thread
      */
     public WorkerPool(String name, int threads, Consumer<Throwable> uncaught) {
         this(name, threads, threads, new LinkedBlockingQueue<>(), uncaught);
@@ -37,10 +37,10 @@ public final class WorkerPool implements Executor, AutoCloseable {
     }
 
     /**
-     * A pool in which no task waits for another: whoever gives it tasks bounds how many there are at once.
+     * Creates a pool that never queues tasks. The caller must limit the number of concurrent tasks.
      *
-     * @param name of the threads, before their number
-     * @param uncaught gets what a task throws, on the task's thread
+     * @param name the prefix of the thread names
+     * @param uncaught receives a task's exception on the task's thread
      */
     public static WorkerPool unbounded(String name, Consumer<Throwable> uncaught) {
         return new WorkerPool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>(), uncaught);
@@ -57,12 +57,12 @@ public final class WorkerPool implements Executor, AutoCloseable {
         });
     }
 
-    /** Refuses further tasks and waits for those under way and queued. */
+    /** Rejects further tasks, and waits for the running and queued ones. */
     @Override
     public void close() throws InterruptedException {
         executor.shutdown();
         while (!executor.awaitTermination(1, TimeUnit.MINUTES)) {
-            // What blocks for longer than that is a disk that hangs: there is nothing better to do than to wait.
+            // Only a hung disk blocks this long, and waiting is the only option.
         }
     }
 }

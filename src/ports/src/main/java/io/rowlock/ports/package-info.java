@@ -1,7 +1,7 @@
 /**
- * The ports through which everything enters that waits, sleeps, touches a disk or is chosen by chance, and their real
- * adapters. Code outside this package never reads a clock, draws a random number, sleeps or opens a file by itself: that
- * is what lets one seed replay a whole cluster in one thread.
+ * The interfaces for time, randomness, threads and disk access, and their real implementations. Other code never reads
+ * a clock, draws a random number, sleeps or opens a file directly. One seed can therefore replay a whole cluster in one
+ * thread.
  */
 @NullMarked
 package io.rowlock.ports;

@@ -56,7 +56,7 @@ class CallerRunsOwnerTest {
     }
 
     @Test
-    void runsWhatAHostHandsOverInThatHostsTurnAndItsHooksAfterThat() {
+    void runsTasksAndThenHooksOnTheSubmittingHost() {
         CallerRunsOwner owner = owner(NEVER, Duration.ZERO);
         List<String> ran = new ArrayList<>();
         owner.execute(
@@ -75,7 +75,7 @@ class CallerRunsOwnerTest {
     }
 
     @Test
-    void hooksComeToTheirTurnHoweverMuchFollowsThem() {
+    void laterTasksDoNotStarveHooks() {
         CallerRunsOwner owner = owner(NEVER, Duration.ZERO);
         List<String> ran = new ArrayList<>();
         owner.execute(
@@ -90,7 +90,7 @@ class CallerRunsOwnerTest {
     }
 
     @Test
-    void keepsWhatMayBlockAwayFromHostsAndTheOrderAllTheSame() throws InterruptedException {
+    void runsBlockingTasksInOrderOnTheDedicatedThread() throws InterruptedException {
         CallerRunsOwner owner = owner(NEVER, Duration.ZERO);
         owner.execute(this::note, host);
         owner.execute(this::note);
@@ -104,7 +104,7 @@ class CallerRunsOwnerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1})
-    void leavesAHostAfterSoManyTasks(int beyond) throws InterruptedException {
+    void leavesAHostAtTheTaskLimit(int beyond) throws InterruptedException {
         CallerRunsOwner owner = owner(NEVER, Duration.ZERO);
         int tasks = CallerRunsOwner.HOSTED_TASKS_MAX + beyond;
         CountDownLatch done = new CountDownLatch(tasks);
@@ -122,7 +122,7 @@ class CallerRunsOwnerTest {
     }
 
     @Test
-    void leavesHostsAloneAfterOneWasHeldUp() throws InterruptedException {
+    void avoidsHostsAfterOneStalled() throws InterruptedException {
         CallerRunsOwner owner = owner(Duration.ofNanos(-1), NEVER);
         owner.execute(this::note, host);
         host.runAll();
@@ -145,7 +145,7 @@ class CallerRunsOwnerTest {
     }
 
     @Test
-    void worksItselfForAHostThatIsGone() throws InterruptedException {
+    void usesTheDedicatedThreadIfTheHostIsClosed() throws InterruptedException {
         CallerRunsOwner owner = owner(NEVER, Duration.ZERO);
         CountDownLatch done = new CountDownLatch(1);
         owner.execute(done::countDown, task -> {
@@ -197,7 +197,7 @@ class CallerRunsOwnerTest {
     }
 
     @Test
-    void goesOnAfterExceptions() {
+    void continuesAfterExceptions() {
         CallerRunsOwner owner = owner(NEVER, Duration.ZERO);
         owner.execute(
                 () -> {

@@ -72,7 +72,7 @@ class SingleThreadOwnerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 20})
-    void runsHooksAfterTheBatchAndGoesOnAfterExceptions(int lingerMicros) throws InterruptedException {
+    void runsHooksAfterTheBatchAndContinuesAfterExceptions(int lingerMicros) throws InterruptedException {
         SingleThreadOwner owner = owner(lingerMicros);
         List<String> ran = new ArrayList<>();
         CountDownLatch queued = new CountDownLatch(1);

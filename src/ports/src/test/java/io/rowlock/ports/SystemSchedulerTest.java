@@ -31,7 +31,7 @@ class SystemSchedulerTest {
     }
 
     @Test
-    void periodsThatDivideEachOtherEndTogetherWheneverTheyAreAskedFor() {
+    void alignedPeriodsThatDivideEachOtherEndTogether() {
         Duration half = Duration.ofNanos(500);
         assertThat(SystemScheduler.alignedDelay(half, 1_620)).hasNanos(380);
         assertThat(SystemScheduler.alignedDelay(half.multipliedBy(2), 1_300)).hasNanos(700);

@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * Records in a buffer. Those of a message that was read are slices of its frame and hold no reference count of their
- * own: whoever keeps them beyond the frame retains {@link #buffer()} and releases it later.
+ * Records in a buffer. In a parsed message they are unretained slices of the frame. To use them after the frame is
+ * released, retain {@link #buffer()} and release it later.
  */
 public final class BufferRecords implements Records {
     /** No records. */

@@ -5,9 +5,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many elements of arrays and unknown fields a message may have in all, at any depth. Each becomes an object of its own, so
- * that their number, more than the bytes, is what a message costs. Holds for the thread that reads, while it reads; without
- * a limit there is none. In a thread's own variable because every array that is read counts, however deep.
+ * Limits the total number of array elements and unknown tagged fields in one message, at any depth. Each becomes an
+ * object, so their number drives the memory use more than the bytes do.
+ *
+ * <p>The limit is thread-local, so that nested readers need no extra parameter. Outside {@link #within} there is no
+ * limit.
  */
 public final class ElementLimit {
     private static final FastThreadLocal<@Nullable ElementLimit> CURRENT = new FastThreadLocal<>();
@@ -21,9 +23,9 @@ public final class ElementLimit {
     }
 
     /**
-     * What {@code reading} gives, if that takes at most {@code max} elements.
+     * Runs {@code reading} with a limit of {@code max} elements.
      *
-     * @throws MalformedMessageException if it takes more; nothing is allocated for an array that does not fit
+     * @throws MalformedMessageException if the limit is exceeded; the offending array is not allocated
      */
     public static <T> T within(int max, Supplier<T> reading) {
         CURRENT.set(new ElementLimit(max));
@@ -34,14 +36,14 @@ public final class ElementLimit {
         }
     }
 
-    /** {@code count} more are about to be read. */
+    /** Counts {@code count} elements that are about to be read. */
     static void consume(int count) {
         ElementLimit limit = CURRENT.get();
         if (limit != null) {
             limit.left -= count;
             if (limit.left < 0) {
                 throw new MalformedMessageException(
-                        "there are more than " + limit.max + " elements in its arrays, which is the limit");
+                        "its arrays hold more than " + limit.max + " elements, which is the limit");
             }
         }
     }

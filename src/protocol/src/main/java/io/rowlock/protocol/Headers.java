@@ -6,8 +6,8 @@ import io.rowlock.protocol.message.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers of requests and responses. A frame begins, in every version of the header, with API id, API version and
- * correlation id, so that these can be looked at before anything that depends on a known version is read.
+ * Reads and writes request and response headers. Every request header version starts with the API key, the API version
+ * and the correlation id, so these can be read before the version is validated.
  */
 public final class Headers {
     private static final int CORRELATION_ID_AT = 4;
@@ -35,7 +35,8 @@ public final class Headers {
 
     private static void requireFixedPart(ByteBuf frame) {
         if (frame.readableBytes() < FIXED_PART_BYTES) {
-            throw new MalformedMessageException("a request of " + frame.readableBytes() + " bytes has no whole header");
+            throw new MalformedMessageException(
+                    "a request of " + frame.readableBytes() + " bytes is too short for a header");
         }
     }
 

@@ -2,12 +2,12 @@ package io.rowlock.protocol;
 
 import java.io.Serial;
 
-/** Bytes from the wire that are not the message they should be; the message says which field and why. */
+/** Thrown when received bytes are not a valid message. The exception's text names the field and the reason. */
 public final class MalformedMessageException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** Carries no stack trace of its own making: hostile input must not cost more than good input. */
+    /** Omits the stack trace, so that malformed input costs no more than valid input. */
     public MalformedMessageException(String message) {
         super(message, null, false, false);
     }

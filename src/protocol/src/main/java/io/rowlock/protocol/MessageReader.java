@@ -9,10 +9,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads Kafka's primitive types from a frame. Every length and count is held against the bytes that remain before
- * anything is allocated, so that what a message takes in memory is bounded by the bytes that arrived. All methods advance
- * the reader index and throw {@link MalformedMessageException}, and nothing else, on bytes that do not fit. In
- * parameters, {@code flexible} selects the compact encoding of KIP-482 and {@code nullable} whether null is legal.
+ * Reads Kafka's primitive types from a frame.
+ *
+ * <p>Every length and count is checked against the remaining bytes before any allocation, so a message's memory use is
+ * bounded by its size. All methods advance the reader index, and throw only {@link MalformedMessageException} for
+ * invalid input. The parameter {@code flexible} selects the compact encoding (KIP-482), and {@code nullable} allows
+ * null.
  */
 public final class MessageReader {
     /** The default of every uuid field. */
@@ -111,7 +113,9 @@ public final class MessageReader {
         return checkLength(in, length, nullable, field);
     }
 
-    /** What cannot be encoded again within the limit is not UTF-8: no answer could name it. */
+    /**
+     * Rejects invalid UTF-8 that would exceed the string limit when encoded again, because no response could echo it.
+     */
     private static String stringOf(ByteBuf in, int length) {
         if (length == 0) {
             return "";
@@ -186,14 +190,17 @@ public final class MessageReader {
             return checkNull(count, nullable, field);
         }
         if ((long) count * bytesPerElement > in.readableBytes()) {
-            throw new MalformedMessageException(field + ": " + count + " elements cannot stand in the "
-                    + in.readableBytes() + " bytes that remain");
+            throw new MalformedMessageException(
+                    field + ": " + count + " elements do not fit in the " + in.readableBytes() + " bytes that remain");
         }
         ElementLimit.consume(count);
         return count;
     }
 
-    /** A list for {@code count} elements that are about to be read; grows only as they really come. */
+    /**
+     * Returns a list for {@code count} elements. Its initial capacity is capped, so it grows only with the elements
+     * read.
+     */
     public static <T> List<T> listFor(int count) {
         return new ArrayList<>(Math.min(count, LIST_CAPACITY_MAX));
     }
@@ -235,7 +242,7 @@ public final class MessageReader {
         return new MalformedMessageException(struct + ": tag " + tag + " is not valid in version " + version);
     }
 
-    /** To be called when a whole message was read: what remains then is no part of it. */
+    /** Throws if bytes remain after a complete message. */
     public static void requireEnd(ByteBuf in, String message) {
         if (in.isReadable()) {
             throw new MalformedMessageException(in.readableBytes() + " bytes follow the end of " + message);

@@ -12,18 +12,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes Kafka's primitive types into a buffer that grows. Records are not copied (unless they are small): the writer
- * notes where in the buffer they belong, and whoever sends the message sends stretches of the buffer and records in turn.
- * The writer holds no reference to records' buffers; they must live until the message is sent. Owns its buffer until
- * {@link #release()}. Not thread-safe.
+ * Writes Kafka's primitive types into a growing buffer, which it owns until {@link #release()}. Not thread-safe.
+ *
+ * <p>Only small records are copied. For others the writer records the insertion position, and the sender interleaves
+ * them with the buffer. The writer does not retain their buffers, so they must stay valid until the message is sent.
  */
 public final class MessageWriter {
-    /** How the names of fields end that are told to people. */
+    /** The common suffix of the names of error message fields. */
     private static final String ERROR_MESSAGE = "rrorMessage";
-    /** So much of a text fits whatever its characters are. */
+    /** This many characters always fit into a protocol string. */
     private static final int CUT_CHARS = 8_192;
 
-    /** Records of at most so many bytes are copied: one more piece to send costs more. */
+    /** Records up to this size are copied, which is cheaper than sending another buffer. */
     public static final int COPIED_RECORDS_BYTES_MAX = 512;
 
     /** Records that belong between the bytes before and from {@code position} on of {@link #buffer()}. */
@@ -82,7 +82,7 @@ public final class MessageWriter {
         buffer.writeShort(value);
     }
 
-    /** A short that tells of an error, unless it is 0. */
+    /** Writes an error code, and counts it unless it is 0. */
     public void writeErrorCode(short code) {
         buffer.writeShort(code);
         if (code != 0) {
@@ -93,7 +93,7 @@ public final class MessageWriter {
         }
     }
 
-    /** The errors that the message tells of, by their codes, with how often it does. */
+    /** The number of occurrences of each error code in the message. */
     public Map<Short, Integer> errors() {
         return errors == null ? Map.of() : Collections.unmodifiableMap(errors);
     }
@@ -137,7 +137,7 @@ public final class MessageWriter {
         int length = ByteBufUtil.utf8Bytes(value);
         if (length > Short.MAX_VALUE) {
             if (field.endsWith(ERROR_MESSAGE)) {
-                // It quotes what its reader has sent, and is for people: the beginning says enough.
+                // An error message may quote long client input. Truncating it is harmless.
                 writeString(value.substring(0, CUT_CHARS), flexible, field);
                 return;
             }
@@ -202,7 +202,7 @@ public final class MessageWriter {
         }
     }
 
-    /** What stands for a null array, null bytes or null records. */
+    /** Writes the marker for a null array, null bytes or null records. */
     public void writeNullCount(boolean flexible, boolean nullable, String field) {
         requireNullable(nullable, field);
         if (flexible) {
@@ -212,7 +212,7 @@ public final class MessageWriter {
         }
     }
 
-    /** Refuses null where the version does not allow it. */
+    /** Rejects null if the version does not allow it. */
     public static void requireNullable(boolean nullable, String field) {
         if (!nullable) {
             throw new IllegalArgumentException(field + " is null, which this version does not allow");

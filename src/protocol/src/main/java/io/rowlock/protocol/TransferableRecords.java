@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * Records that lie in a file and can go from there to a socket without passing through this process's memory. The bytes stay
- * readable, whatever becomes of the file, until {@link #release()}.
+ * Records in a file that can be sent to a socket without copying. The bytes stay readable until {@link #release()},
+ * even if the file is deleted.
  */
 public interface TransferableRecords extends Records {
 
@@ -28,8 +28,8 @@ public interface TransferableRecords extends Records {
     void readInto(ByteBuffer target) throws IOException;
 
     /**
-     * Lets go of the file. Called exactly once, by whoever holds the records last: the sender of a response that was
-     * handed over for sending, the maker of one that was not. Thread-safe.
+     * Releases the file. The last holder calls it exactly once: the sender of the response, or its creator if it was
+     * never handed over. Thread-safe.
      */
     void release();
 }

@@ -2,7 +2,7 @@ package io.rowlock.protocol;
 
 import java.io.Serial;
 
-/** A message cannot be read or written as the version asked for. */
+/** Thrown when a message cannot be read or written in the requested version. */
 public final class UnsupportedVersionException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.lang.management.ManagementFactory;
 
-/** What reading takes from the heap, held against the bytes that were there to read. */
+/** Compares the heap allocation of a read with the size of its input. */
 final class Allocation {
     /** Up to 27 were seen: small structs and strings cost an object each. */
     private static final int PER_BYTE_READ_MAX = 32;

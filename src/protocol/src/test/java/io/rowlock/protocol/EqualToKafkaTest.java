@@ -88,7 +88,7 @@ class EqualToKafkaTest {
     /** What a version does not carry is left out or refused exactly where Kafka leaves it out or refuses it. */
     @ParameterizedTest
     @MethodSource("all")
-    void otherVersionsAreWrittenOrRefusedAsKafkaDoes(MessageKind kind) {
+    void otherVersionsAreWrittenOrRejectedAsKafkaDoes(MessageKind kind) {
         for (short from = kind.lowest(); from <= kind.highest(); from++) {
             for (int i = 0; i < CASES_ACROSS_VERSIONS; i++) {
                 long seed = seed(kind, from, 1000 + i);

@@ -93,12 +93,12 @@ class MessageReaderTest {
     }
 
     @Test
-    void countsAreHeldAgainstWhatRemains() {
+    void countsAreCheckedAgainstTheRemainingBytes() {
         assertThat(MessageReader.readCount(hex("00000002 00000000 0000"), false, false, 3, "f"))
                 .isEqualTo(2);
         assertThatThrownBy(() -> MessageReader.readCount(hex("00000002 00000000 00"), false, false, 3, "f"))
                 .isInstanceOf(MalformedMessageException.class)
-                .hasMessage("f: 2 elements cannot stand in the 5 bytes that remain");
+                .hasMessage("f: 2 elements do not fit in the 5 bytes that remain");
         assertThatThrownBy(() -> MessageReader.readCount(hex("7fffffff").writerIndex(4), false, false, 2, "f"))
                 .isInstanceOf(MalformedMessageException.class);
         assertThatThrownBy(() -> MessageReader.readCount(hex("ffffffff07"), true, false, 100, "f"))
@@ -136,7 +136,7 @@ class MessageReaderTest {
     }
 
     @Test
-    void versionsOutOfRangeAreRefused() {
+    void versionsOutOfRangeAreRejected() {
         short tooHigh = (short) (MetadataRequest.HIGHEST_SUPPORTED_VERSION + 1);
         assertThatThrownBy(() -> MetadataRequest.read(hex("00"), tooHigh))
                 .isInstanceOf(UnsupportedVersionException.class)
@@ -147,7 +147,7 @@ class MessageReaderTest {
 
     /** Each of its bytes would be three in an answer that names it. */
     @Test
-    void aStringThatIsNotUtf8AndCouldNotBeAnsweredIsMalformed() {
+    void invalidUtf8ThatCannotBeEncodedAgainIsMalformed() {
         int fits = Short.MAX_VALUE / 3;
         assertThat(MessageReader.readString(notUtf8(fits), false, "f")).hasSize(fits);
         assertThatThrownBy(() -> MessageReader.readString(notUtf8(fits + 1), false, "f"))

@@ -52,7 +52,7 @@ class MessageWriterTest {
     }
 
     @Test
-    void aMessageLargerThanAFrameIsRefused() {
+    void aMessageLargerThanAFrameIsRejected() {
         out.writeRecords(new Elsewhere(Integer.MAX_VALUE - 4), false, true, "f");
         assertThat(out.totalSize()).isEqualTo(Integer.MAX_VALUE);
         out.writeByte(0);
@@ -83,7 +83,7 @@ class MessageWriterTest {
     }
 
     @Test
-    void unknownTagsStandInOrderAroundTheKnownOne() {
+    void unknownTagsAreSortedAroundTheKnownOne() {
         List<RawTaggedField> unknown = List.of(
                 new RawTaggedField(9, new byte[] {9}),
                 new RawTaggedField(2, new byte[] {2}),
@@ -102,7 +102,7 @@ class MessageWriterTest {
     }
 
     @Test
-    void stringsOfMoreThanAShortAreRefused() {
+    void stringsOfMoreThanAShortAreRejected() {
         out.writeString("ü" + "x".repeat(32_765), false, "f");
         assertThat(out.totalSize()).isEqualTo(2 + 32_767);
         assertThatThrownBy(() -> out.writeString("ü" + "x".repeat(32_766), true, "f"))
@@ -117,7 +117,7 @@ class MessageWriterTest {
     }
 
     @Test
-    void nullWhereTheVersionHasNoneIsRefused() {
+    void nullWhereTheVersionHasNoneIsRejected() {
         MetadataRequest all = new MetadataRequest().setTopics(null);
         assertThat(MessageKind.write(all, (short) 1)).isNotEmpty();
         assertThatThrownBy(() -> MessageKind.write(all, (short) 0))
@@ -126,7 +126,7 @@ class MessageWriterTest {
     }
 
     @Test
-    void whatAVersionDoesNotCarryIsRefused() {
+    void aFieldOutsideItsVersionsIsRejected() {
         FetchResponse response = new FetchResponse().setSessionId(5);
         assertThat(MessageKind.write(response, (short) 7)).isNotEmpty();
         assertThatThrownBy(() -> MessageKind.write(response, (short) 6))
@@ -137,7 +137,7 @@ class MessageWriterTest {
     }
 
     @Test
-    void aMessageForPeopleIsCutWhereNoStringCanBeSoLong() {
+    void anOverlongErrorMessageIsTruncated() {
         for (String one : new String[] {"x", "\u20ac"}) {
             MessageWriter out = new MessageWriter(UnpooledByteBufAllocator.DEFAULT);
             out.writeString(one.repeat(Short.MAX_VALUE + 1), true, "Answer.errorMessage");

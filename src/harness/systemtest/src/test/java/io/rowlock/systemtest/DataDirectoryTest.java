@@ -95,7 +95,7 @@ class DataDirectoryTest {
                     .contains(", offsets 0 to " + RECORDS / PARTITIONS + ", ")
                     .contains(RECORDS / PARTITIONS + " records");
         }
-        assertThat(result.out()).contains("not stopped in order", "MB/s): whole.");
+        assertThat(result.out()).contains("unclean shutdown", "MB/s): whole.");
         assertThat(files()).isEqualTo(before);
     }
 

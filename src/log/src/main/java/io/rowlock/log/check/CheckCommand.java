@@ -56,7 +56,8 @@ public final class CheckCommand {
         try {
             return check(root, options);
         } catch (NoSuchFileException | NotDirectoryException e) {
-            err.println(root + " is no data directory of a node: there is no " + e.getMessage() + ".");
+            err.println(
+                    root + " is not a Rowlock data directory: " + e.getMessage() + " is missing or of the wrong type.");
         } catch (IOException e) {
             err.println(root + " cannot be read: " + e);
         }
@@ -65,9 +66,8 @@ public final class CheckCommand {
 
     private int check(Path root, Options options) throws IOException {
         if (disk.isLockedByAnother(root.resolve(".lock"))) {
-            err.println(
-                    root + " is in use by a node: what it writes at this moment would look like damage. Stop the node"
-                            + " first, or check a copy.");
+            err.println(root + " is in use by a node, whose ongoing writes would look like damage. Stop the node"
+                    + " first, or check a copy.");
             return NOT_CHECKED;
         }
         long begin = clock.monotonicNanos();

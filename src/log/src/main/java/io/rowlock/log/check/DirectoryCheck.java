@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a data directory: takes no lock, opens files for reading only, and believes nothing that it can compare. */
+/** Checks a data directory by cross-checking its files. Takes no lock and opens files only for reading. */
 public final class DirectoryCheck {
 
     private static final String META = "meta.properties";
@@ -36,10 +36,10 @@ public final class DirectoryCheck {
     }
 
     /**
-     * Looks at the partitions that {@code wanted} accepts, and waits until all are done.
+     * Checks the partitions that {@code wanted} accepts, and blocks until all are done.
      *
-     * @param workers walk as many segments at once as there are of them, with a buffer of 1 MiB each
-     * @throws NoSuchFileException if there is no data directory of a node
+     * @param workers each thread checks one segment at a time, with a buffer of 1 MiB
+     * @throws NoSuchFileException if the path is not a data directory
      * @throws IOException if it cannot be listed
      */
     public DirectoryReport run(Predicate<TopicPartition> wanted, Executor workers) throws IOException {
@@ -94,7 +94,7 @@ public final class DirectoryCheck {
                 file,
                 0,
                 -1,
-                "it names no directory.id",
+                "it has no directory.id",
                 "start the node, which restores it from " + DirectoryOwner.FILE
                         + "; without that file, restore it from a backup"));
         return "";
@@ -111,18 +111,20 @@ public final class DirectoryCheck {
         }
     }
 
-    /** The partition in a directory of this name that a start would open. */
+    /** Returns the partition that a node would open from this directory, or null. */
     private @Nullable TopicPartition partitionAt(String name) {
         if (LogFormats.isDeleted(name)) {
-            findings.add(Finding.note(root.resolve(name), -1, -1, "of a deleted partition; the next start removes it"));
+            findings.add(Finding.note(
+                    root.resolve(name), -1, -1, "it belongs to a deleted partition; the next start removes it"));
             return null;
         }
         if (LogFormats.isStray(name)) {
-            findings.add(Finding.note(
-                    root.resolve(name),
-                    -1,
-                    -1,
-                    "moved aside, because no topic had its id; it may be the only copy of its records"));
+            findings.add(
+                    Finding.note(
+                            root.resolve(name),
+                            -1,
+                            -1,
+                            "a stray partition, renamed because its topic id was unknown; it may be the only copy of its records"));
             return null;
         }
         return LogFormats.partitionOf(name);

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a data directory holds, as far as it was looked at.
+ * The result of checking a data directory.
  *
- * @param id that the directory has
- * @param cleanShutdown whether the last node on it stopped in order
- * @param partitions in order of their names
- * @param findings about files that belong to no partition
+ * @param id the directory id
+ * @param cleanShutdown whether the last node shut down cleanly
+ * @param partitions the checked partitions, sorted by name
+ * @param findings the findings for files that belong to no partition
  */
 public record DirectoryReport(
         Path directory, String id, boolean cleanShutdown, List<PartitionReport> partitions, List<Finding> findings) {

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something about a file that a person should know.
+ * A problem or a remark about one file.
  *
- * @param position of the first byte that it is about, or -1 if it is about the whole file
- * @param offset of the first record that it concerns, or -1
- * @param problem what was found
- * @param advice what can be done, or null where nothing needs to be
+ * @param position the first affected byte, or -1 for the whole file
+ * @param offset the first affected record, or -1
+ * @param problem the description
+ * @param advice the repair steps, or null if none are needed
  */
 public record Finding(
         Severity severity,
@@ -19,11 +19,11 @@ public record Finding(
         String problem,
         @Nullable String advice) {
 
-    /** How bad it is. */
+    /** The severity of a finding. */
     public enum Severity {
-        /** No crash explains it, or something that was synced is missing. */
+        /** Corruption that a crash does not explain, or synced data that is missing. */
         DAMAGE,
-        /** What a crash leaves behind and the next start puts right, or what is only in the way. */
+        /** A harmless leftover, or an effect of a crash that the next start repairs. */
         NOTE
     }
 

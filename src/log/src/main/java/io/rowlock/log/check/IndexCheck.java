@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the entries of one segment's index with its batches, which come in order. An entry holds as long as it points to
- * a batch and says of it what is true; from the first that does not, the index is of no use.
+ * Compares a segment's index with its batches, which the caller passes in order. An entry is valid if it points to a
+ * batch and matches it. The index is unusable from the first invalid entry on.
  */
 abstract class IndexCheck {
 
@@ -24,7 +24,7 @@ abstract class IndexCheck {
         this.baseOffset = baseOffset;
     }
 
-    /** Looks at the batch that begins at {@code position}. */
+    /** Checks the entries for the batch at {@code position}. */
     final void batch(RecordBatch batch, long position) {
         onBatch(batch);
         while (problem == null && next < count && isDue(next * entryBytes, batch, position)) {
@@ -35,32 +35,32 @@ abstract class IndexCheck {
         }
     }
 
-    /** All batches were seen. */
+    /** Call after the last batch. */
     final void end() {
         if (problem == null && next < count) {
-            problem = "an entry points behind the last batch";
+            problem = "an entry points past the last batch";
         }
         if (problem == null && entries.capacity() % entryBytes != 0) {
-            problem = "it ends within an entry";
+            problem = "it ends inside an entry";
         }
     }
 
-    /** The entries that hold, from the first on. */
+    /** The number of leading valid entries. */
     final int validEntries() {
         return next;
     }
 
-    /** What is wrong with the entry after them, or null. */
+    /** The problem with the first invalid entry, or null. */
     final @Nullable String problem() {
         return problem;
     }
 
-    /** Where that entry stands. */
+    /** The file position of the first invalid entry. */
     final long position() {
         return (long) next * entryBytes;
     }
 
-    /** The offset that it is about, as far as it can be believed; that of the segment where the file ends within it. */
+    /** The offset in the first invalid entry, or the segment's base offset if the entry is incomplete. */
     final long offset() {
         int at = next * entryBytes;
         return next < count ? baseOffset + relativeOffset(at) : baseOffset;
@@ -104,7 +104,7 @@ abstract class IndexCheck {
             return offset == batch.lastOffset()
                     ? null
                     : "an entry says that the batch at position " + indexed + " ends with offset " + offset
-                            + ", and it ends with " + batch.lastOffset();
+                            + ", but it ends with " + batch.lastOffset();
         }
     }
 
@@ -138,13 +138,13 @@ abstract class IndexCheck {
         String mismatch(int at, RecordBatch batch, long position) {
             long offset = baseOffset + relativeOffset(at);
             if (offset < batch.baseOffset()) {
-                return "an entry names offset " + offset + ", with which no batch ends";
+                return "an entry has offset " + offset + ", where no batch ends";
             }
             long timestamp = entries.getLong(at);
             return timestamp == maxTimestamp
                     ? null
                     : "an entry says that timestamps up to offset " + offset + " reach " + timestamp
-                            + ", and they reach " + maxTimestamp;
+                            + ", but they reach " + maxTimestamp;
         }
 
         /** The timestamp of the last entry, or -1. */

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A report for programs: one JSON object on one line. */
+/** Prints a report as one JSON object on one line. */
 final class JsonReport {
 
     private JsonReport() {}

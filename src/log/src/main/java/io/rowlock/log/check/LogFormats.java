@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the files beside a log's batches, for those who look at a data directory without opening it. Changes nothing. */
+/** Read-only access to the file formats of a data directory, for tools that do not open its logs. */
 public final class LogFormats {
 
-    /** Ends of file names. */
+    /** File name suffixes. */
     public static final String LOG = LogFiles.LOG;
 
     public static final String INDEX = LogFiles.INDEX;
     public static final String TIME_INDEX = LogFiles.TIME_INDEX;
     public static final String SNAPSHOT = LogFiles.SNAPSHOT;
 
-    /** Whole file names within a partition's directory. */
+    /** File names in a partition's directory. */
     public static final String EPOCHS = LogFiles.EPOCHS;
 
     public static final String METADATA = LogFiles.METADATA;
@@ -33,15 +33,15 @@ public final class LogFormats {
 
     private LogFormats() {}
 
-    /** Which leader epoch began where. */
+    /** The content of a leader epoch checkpoint. */
     public interface Epochs {
-        /** How many there are. */
+        /** The number of epochs. */
         int count();
 
-        /** The newest, or -1. */
+        /** The latest epoch, or -1. */
         int latest();
 
-        /** That of the record at {@code offset}, or -1. */
+        /** The epoch of the record at {@code offset}, or -1. */
         int epochOf(long offset);
     }
 
@@ -55,17 +55,17 @@ public final class LogFormats {
         return LogFiles.offsetOf(name, suffix);
     }
 
-    /** The partition that a directory of this name holds, or null for a name of another shape. */
+    /** Parses a directory name. Returns null if it is not that of a partition. */
     public static @Nullable TopicPartition partitionOf(String directoryName) {
         return TopicPartition.parse(directoryName);
     }
 
-    /** Whether a directory of this name waits to be removed, as that of a deleted partition. */
+    /** Whether the directory belongs to a deleted partition. */
     public static boolean isDeleted(String directoryName) {
         return LogFiles.isDeletedDirectory(directoryName);
     }
 
-    /** Whether a directory of this name was moved aside, because its partition belongs to no topic that was known then. */
+    /** Whether the directory was renamed as a stray partition, because its topic was unknown. */
     public static boolean isStray(String directoryName) {
         return directoryName.endsWith(LogFiles.STRAY_DIRECTORY);
     }
@@ -75,7 +75,7 @@ public final class LogFormats {
         return PartitionMetadataFile.read(disk, directory);
     }
 
-    /** The text of an id. */
+    /** Formats an id as Kafka does. */
     public static String text(UUID id) {
         return Base64Uuid.encode(id);
     }
@@ -105,13 +105,13 @@ public final class LogFormats {
         };
     }
 
-    /** How many producers a snapshot names, or -1 if it is torn or otherwise wrong. */
+    /** The number of producers in a snapshot, or -1 if it is invalid. */
     public static int producersIn(byte[] snapshot) {
         Map<Long, ProducerEntry> producers = ProducerSnapshot.decode(snapshot);
         return producers == null ? -1 : producers.size();
     }
 
-    /** Reads a file of one offset per partition; an absent one holds nothing. */
+    /** Reads an offset checkpoint. Returns an empty map if the file is missing. */
     public static Map<TopicPartition, Long> offsets(Disk disk, Path file) throws IOException {
         return CheckpointFile.read(disk, file);
     }

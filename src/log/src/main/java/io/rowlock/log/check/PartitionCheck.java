@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** One partition's directory: its segments side by side, and what stands beside them. */
+/** Checks one partition's directory: its segments in parallel, and its other files. */
 final class PartitionCheck {
 
-    private static final String DROPPED = "the next start drops it and reads the batches instead";
+    private static final String DROPPED = "the next start discards it and rebuilds the producer state from the batches";
 
     private final Disk disk;
     private final TopicPartition partition;
@@ -30,8 +30,8 @@ final class PartitionCheck {
     private int producers;
 
     /**
-     * @param clean whether everything in the directory was synced and closed in order
-     * @param recoveryPoint below which everything was synced in any case
+     * @param clean whether the last shutdown was clean, so that everything is synced
+     * @param recoveryPoint everything below this offset was synced, even after a crash
      */
     PartitionCheck(
             Disk disk,
@@ -126,7 +126,7 @@ final class PartitionCheck {
                     position,
                     recoveryPoint,
                     "the log ends at offset " + end + ", but it was closed at " + recoveryPoint,
-                    "look at the last batches with Kafka's DumpLogSegments, and restore the file from a replica or a"
+                    "inspect the last batches with Kafka's DumpLogSegments, and restore the file from a replica or a"
                             + " backup"));
         }
     }
@@ -136,7 +136,8 @@ final class PartitionCheck {
         try {
             UUID id = LogFormats.topicId(disk, directory);
             if (id == null) {
-                findings.add(Finding.note(file, -1, -1, "it names no topic id; a log that was synced has one"));
+                findings.add(Finding.note(
+                        file, -1, -1, "it has no topic id, which is normal only before the log's first sync"));
             }
             return id;
         } catch (IOException e) {
@@ -159,13 +160,13 @@ final class PartitionCheck {
                         file,
                         0,
                         -1,
-                        "it is no list of leader epochs",
-                        "delete this file while the node is stopped: the next start makes it anew"));
+                        "it is not a valid leader epoch checkpoint",
+                        "delete this file while the node is stopped: the next start rebuilds it"));
             }
             return epochs;
         } catch (NoSuchFileException e) {
             if (anySegment) {
-                findings.add(Finding.note(file, -1, -1, "it is missing; the next start makes it anew"));
+                findings.add(Finding.note(file, -1, -1, "it is missing; the next start rebuilds it"));
             }
         } catch (IOException e) {
             findings.add(unreadable(file, e));
@@ -182,14 +183,18 @@ final class PartitionCheck {
                 || ofMissingSegment(name, LogFormats.TIME_INDEX, bases)) {
             findings.add(Finding.note(file, -1, -1, "its segment is gone; the next start removes it"));
         } else if (name.equals(LogFormats.SYNC_FAILED)) {
-            findings.add(
-                    Finding.note(file, -1, -1, "a sync failed here; the next start writes anew what it may have lost"));
+            findings.add(Finding.note(
+                    file,
+                    -1,
+                    -1,
+                    "a sync failed here; the next start rewrites the data that may not have reached the disk"));
         } else if (name.endsWith(".deleted") || name.endsWith(".tmp")) {
             findings.add(Finding.note(file, -1, -1, "a leftover, which the next start removes"));
         } else if (name.endsWith(".cleaned") || name.endsWith(".swap")) {
-            findings.add(Finding.note(file, -1, -1, "a compaction was under way; the next start ends it or undoes it"));
+            findings.add(Finding.note(
+                    file, -1, -1, "a compaction was interrupted; the next start completes it or rolls it back"));
         } else if (!isKnown(name)) {
-            findings.add(Finding.note(file, -1, -1, "no file of a node's; it is left alone"));
+            findings.add(Finding.note(file, -1, -1, "not a Rowlock file; the node ignores it"));
         }
     }
 
@@ -215,9 +220,9 @@ final class PartitionCheck {
                 producers = found;
             } else if (offset < syncedOffset()) {
                 findings.add(Finding.damage(
-                        file, 0, offset, "it is no whole snapshot of producers", "delete this file; " + DROPPED));
+                        file, 0, offset, "it is not a valid producer snapshot", "delete this file; " + DROPPED));
             } else {
-                findings.add(Finding.note(file, 0, offset, "it is no whole snapshot of producers; " + DROPPED));
+                findings.add(Finding.note(file, 0, offset, "it is not a valid producer snapshot; " + DROPPED));
             }
         } catch (IOException e) {
             findings.add(unreadable(file, e));
@@ -225,6 +230,6 @@ final class PartitionCheck {
     }
 
     static Finding unreadable(Path file, IOException e) {
-        return Finding.damage(file, -1, -1, "it cannot be read: " + e, "check the disk, and who may read the file");
+        return Finding.damage(file, -1, -1, "it cannot be read: " + e, "check the disk and the file's permissions");
     }
 }

@@ -7,18 +7,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one partition's directory holds.
+ * The result of checking one partition's directory.
  *
- * @param topicId null if the directory does not say
- * @param logStartOffset the first offset that can be read
- * @param endOffset the offset after the last whole batch
- * @param recoveryPoint everything below it was synced, as the directory remembers
- * @param latestEpoch the newest leader epoch in its checkpoint, or -1
- * @param epochs how many leader epochs the checkpoint names
- * @param snapshots of producers that are whole
- * @param producers in the newest of them
- * @param segments in order
- * @param findings in order of the files
+ * @param topicId null if the directory has none
+ * @param logStartOffset the first readable offset
+ * @param endOffset the offset after the last valid batch
+ * @param recoveryPoint the checkpointed recovery point
+ * @param latestEpoch the latest leader epoch in the epoch checkpoint, or -1
+ * @param epochs the number of entries in the epoch checkpoint
+ * @param snapshots the number of valid producer snapshots
+ * @param producers the number of producers in the newest valid snapshot
+ * @param segments sorted by base offset
+ * @param findings in file order
  */
 public record PartitionReport(
         TopicPartition partition,
@@ -49,12 +49,12 @@ public record PartitionReport(
         return segments.stream().mapToLong(SegmentReport::bytes).sum();
     }
 
-    /** The whole batches of all segments. */
+    /** The number of valid batches in all segments. */
     public long batches() {
         return segments.stream().mapToLong(SegmentReport::batches).sum();
     }
 
-    /** The records in them. */
+    /** The number of records in those batches. */
     public long records() {
         return segments.stream().mapToLong(SegmentReport::records).sum();
     }

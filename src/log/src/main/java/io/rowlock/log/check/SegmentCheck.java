@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Walks one segment with its indexes. For one thread. */
+/** Checks one segment and its indexes. Not thread-safe. */
 final class SegmentCheck {
 
     private static final String RESTORE =
-            "take a copy of the directory; restore it from a replica or a backup, or cut the"
-                    + " file at this position and remove all later segments, which gives up everything after it";
-    private static final String REBUILD = "delete this file while the node is stopped: the next start makes it anew";
+            "copy the directory; then restore it from a replica or a backup, or truncate the file at this position and remove all later segments, which loses all later records";
+    private static final String REBUILD = "delete this file while the node is stopped: the next start rebuilds it";
 
     private final Disk disk;
     private final Path directory;
@@ -55,7 +54,7 @@ final class SegmentCheck {
         this.endOffset = baseOffset;
     }
 
-    /** What was found, and what of it a person should know. */
+    /** The segment's statistics and findings. */
     record Result(SegmentReport report, List<Finding> findings) {}
 
     Result run() {
@@ -99,7 +98,7 @@ final class SegmentCheck {
         try {
             return disk.readAll(file);
         } catch (NoSuchFileException e) {
-            findings.add(Finding.note(file, -1, -1, "it is missing; the next start makes it anew"));
+            findings.add(Finding.note(file, -1, -1, "it is missing; the next start rebuilds it"));
         } catch (IOException e) {
             findings.add(Finding.damage(file, -1, -1, "it cannot be read: " + e.getMessage(), REBUILD));
         }
@@ -139,8 +138,8 @@ final class SegmentCheck {
                     directory.resolve(LogFormats.EPOCHS),
                     -1,
                     batch.baseOffset(),
-                    "it says that offset " + batch.baseOffset() + " is of leader epoch "
-                            + epochs.epochOf(batch.baseOffset()) + ", and the batch at position " + position + " of "
+                    "it says that offset " + batch.baseOffset() + " has leader epoch "
+                            + epochs.epochOf(batch.baseOffset()) + ", but the batch at position " + position + " of "
                             + log.getFileName() + " says " + latestEpoch,
                     REBUILD));
         }
@@ -156,17 +155,17 @@ final class SegmentCheck {
                     log,
                     position,
                     expected,
-                    problem + "; the next whole batch follows after " + bytes + " bytes",
+                    problem + "; the next valid batch follows after " + bytes + " bytes",
                     RESTORE));
         } else if (expected < syncedOffset || !isLast()) {
             findings.add(Finding.damage(
-                    log, position, expected, problem + "; no whole batch is in the last " + bytes + " bytes", RESTORE));
+                    log, position, expected, problem + "; the last " + bytes + " bytes hold no valid batch", RESTORE));
         } else {
             findings.add(Finding.note(
                     log,
                     position,
                     expected,
-                    problem + ": a tail of " + bytes + " bytes, never synced, which the next start cuts off"));
+                    problem + ": a tail of " + bytes + " bytes, never synced, which the next start truncates"));
         }
     }
 
@@ -181,19 +180,19 @@ final class SegmentCheck {
                 offset < syncedOffset
                         ? Finding.damage(file, index.position(), offset, problem, REBUILD)
                         : Finding.note(
-                                file, index.position(), offset, problem + "; the next start makes it anew from there"));
+                                file, index.position(), offset, problem + "; the next start rebuilds it from there"));
     }
 
     private void checkLastTimestamp(IndexCheck.Times times) {
         if (!isLast() && times.problem() == null && times.lastTimestamp() < maxTimestamp) {
             Path file = LogFormats.file(directory, baseOffset, LogFormats.TIME_INDEX);
             String problem =
-                    "it ends with timestamp " + times.lastTimestamp() + ", and the batches reach " + maxTimestamp;
+                    "it ends with timestamp " + times.lastTimestamp() + ", but the batches reach " + maxTimestamp;
             findings.add(
                     endOffset <= syncedOffset
                             ? Finding.damage(file, times.position(), endOffset, problem, REBUILD)
                             : Finding.note(
-                                    file, times.position(), endOffset, problem + "; the next start makes it anew"));
+                                    file, times.position(), endOffset, problem + "; the next start rebuilds it"));
         }
     }
 }

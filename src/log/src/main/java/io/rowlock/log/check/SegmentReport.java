@@ -1,18 +1,18 @@
 package io.rowlock.log.check;
 
 /**
- * What one segment holds.
+ * The statistics of one checked segment.
  *
- * @param baseOffset that its name says
- * @param bytes of its data file
- * @param firstOffset of its first whole batch, or -1 if there is none
- * @param endOffset the offset after the last whole batch; the base offset if there is none
- * @param batches that are whole, with a right checksum
- * @param records in them, as their headers say
- * @param maxTimestamp the largest of them in milliseconds, or -1
+ * @param baseOffset the offset in its file name
+ * @param bytes the size of its data file
+ * @param firstOffset the base offset of the first valid batch, or -1
+ * @param endOffset the offset after the last valid batch, or the base offset if there is none
+ * @param batches the number of complete batches with a valid CRC
+ * @param records the sum of their record counts
+ * @param maxTimestamp their largest timestamp in milliseconds, or -1
  * @param latestEpoch the leader epoch of the last batch, or -1
- * @param indexEntries that agree with the batches
- * @param timeIndexEntries likewise
+ * @param indexEntries the number of valid offset index entries
+ * @param timeIndexEntries the number of valid time index entries
  */
 public record SegmentReport(
         long baseOffset,

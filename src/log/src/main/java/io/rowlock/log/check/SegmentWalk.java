@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Steps through all bytes of a segment's file: whole batches, and the stretches between them that are none. For one thread.
- */
+/** Iterates over all bytes of a segment file: valid batches, and the invalid ranges between them. Not thread-safe. */
 final class SegmentWalk {
 
     private static final int BUFFER_BYTES = 1 << 20;
@@ -34,12 +32,12 @@ final class SegmentWalk {
         this.expectedOffset = baseOffset;
     }
 
-    /** Where the walk stands. */
+    /** The current file position. */
     long position() {
         return position;
     }
 
-    /** The offset that comes next at the least. */
+    /** The lowest valid base offset for the next batch. */
     long expectedOffset() {
         return expectedOffset;
     }
@@ -48,7 +46,9 @@ final class SegmentWalk {
         return position == size;
     }
 
-    /** The whole batch at the position, which the walk then has passed; null if there is none: {@link #problem()} says why. */
+    /**
+     * Returns the batch at the current position and advances past it. Null if it is invalid; see {@link #problem()}.
+     */
     @Nullable
     RecordBatch next() throws IOException {
         if (problemAt(position) != null) {
@@ -60,45 +60,42 @@ final class SegmentWalk {
         return batch;
     }
 
-    /** Why no whole batch stands at the position. */
+    /** Describes why the batch at the current position is invalid. */
     String problem() throws IOException {
         String problem = problemAt(position);
-        return problem == null ? "there is a whole batch" : problem;
+        return problem == null ? "the batch is valid" : problem;
     }
 
     private @Nullable String problemAt(long at) throws IOException {
         long left = size - at;
         if (left < RecordBatch.HEADER_BYTES || !ensure(at, RecordBatch.HEADER_BYTES)) {
-            return "the file ends within a batch's header";
+            return "the file ends inside a batch header";
         }
         RecordBatch header = new RecordBatch(buffer, (int) (at - windowStart));
         if (header.magic() != RecordBatch.MAGIC) {
-            return "there is no batch of format version 2";
+            return "the magic byte is not 2";
         }
         long length = header.batchLength() + (long) RecordBatch.LENGTH_OVERHEAD;
         if (length < RecordBatch.HEADER_BYTES) {
-            return "a batch claims a size of " + length;
+            return "a batch header has the invalid size " + length;
         }
         if (length > left) {
-            return "a batch of " + length + " bytes is cut off after " + left;
+            return "a batch of " + length + " bytes is incomplete: the file holds only " + left;
         }
         if (header.lastOffsetDelta() < 0
                 || header.baseOffset() < expectedOffset
                 || header.baseOffset() - expectedOffset > Integer.MAX_VALUE
                 || header.lastOffset() >= endOffset) {
-            return "a batch claims offsets " + header.baseOffset() + " to " + header.lastOffset() + " where "
-                    + expectedOffset + (endOffset == Long.MAX_VALUE ? " or more" : " to " + (endOffset - 1))
-                    + " must come";
+            return "a batch has offsets " + header.baseOffset() + " to " + header.lastOffset() + ", expected "
+                    + expectedOffset + (endOffset == Long.MAX_VALUE ? " or more" : " to " + (endOffset - 1));
         }
         if (!ensure(at, (int) length)) {
             return "the file ended within a batch while it was read";
         }
-        return new RecordBatch(buffer, (int) (at - windowStart)).hasValidCrc()
-                ? null
-                : "the checksum of a batch is not that of its bytes";
+        return new RecordBatch(buffer, (int) (at - windowStart)).hasValidCrc() ? null : "a batch fails its CRC check";
     }
 
-    /** Goes on at the next whole batch with a later offset, wherever it begins; false, and to the end, if there is none. */
+    /** Skips to the next valid batch with a later offset. If there is none, skips to the end and returns false. */
     boolean skipToNextBatch() throws IOException {
         for (long at = position + 1; size - at >= RecordBatch.HEADER_BYTES; at++) {
             if (!ensure(at, RecordBatch.HEADER_BYTES)) {
@@ -114,7 +111,7 @@ final class SegmentWalk {
         return false;
     }
 
-    /** Gets {@code length} bytes from {@code at} on into the window; false if the file is shorter than it was. */
+    /** Buffers {@code length} bytes starting at {@code at}. Returns false if the file has shrunk. */
     private boolean ensure(long at, int length) throws IOException {
         if (at >= windowStart && at + length <= windowStart + windowLength) {
             return true;

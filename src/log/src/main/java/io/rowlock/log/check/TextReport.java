@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 
-/** A report for people. */
+/** Prints a report as human-readable text. */
 final class TextReport {
 
     private final PrintStream out;
@@ -18,7 +18,7 @@ final class TextReport {
 
     void print(DirectoryReport report, Duration took) {
         out.println(report.directory() + ": id " + report.id() + ", "
-                + (report.cleanShutdown() ? "stopped in order" : "not stopped in order"));
+                + (report.cleanShutdown() ? "clean shutdown" : "unclean shutdown"));
         report.partitions().forEach(this::print);
         report.findings().forEach(this::print);
         summarize(report, took);

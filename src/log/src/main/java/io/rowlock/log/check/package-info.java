@@ -1,4 +1,4 @@
-/** Looks at a data directory that no node uses, and says what is there and what is damaged. Reads only. */
+/** The offline {@code check} command, which reads a data directory and reports its contents and any damage. */
 @NullMarked
 package io.rowlock.log.check;
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides what becomes of each batch of a log, which it is shown in order from the oldest on, by the rules of Kafka's cleaner
- * (KIP-534 for tombstones and markers). Not thread-safe.
+ * Decides which batches and records compaction retains, by the rules of Kafka's log cleaner (KIP-534 for tombstones and
+ * markers). Batches must be passed in offset order. Not thread-safe.
  */
 public final class BatchFilter {
 
@@ -18,15 +18,15 @@ public final class BatchFilter {
     public enum Decision {
         /** Copy it as it is. */
         KEEP,
-        /** Copy it with a horizon after which it may go. */
+        /** Copy it and set its delete horizon. */
         KEEP_WITH_HORIZON,
-        /** Look at each record. */
+        /** Decide for each record. */
         FILTER,
-        /** Take all its records out: the batch goes, unless an empty one must stay. */
+        /** Remove all its records. The batch is dropped unless it must be retained as an empty batch. */
         CLEAR
     }
 
-    /** No tombstone or marker goes, however old it is. */
+    /** Retains all tombstones and markers, regardless of their age. */
     public static final long NO_HORIZON_REACHED = Long.MIN_VALUE;
 
     private final OffsetMap offsets;
@@ -35,16 +35,17 @@ public final class BatchFilter {
     private final Map<Long, ProducerLastBatch> producers;
     private final long horizonReached;
 
-    /** Whose transaction still has records here, up to the batch looked at. */
+    /** The producers whose current transaction has records before the current batch. */
     private final Set<Long> withRecords = new HashSet<>();
 
     private int leaderEpoch = Integer.MIN_VALUE;
     private boolean beginsEpoch;
 
     /**
-     * @param offsets the last offset of each key below {@code mappedUntil}, where a batch begins
-     * @param producers the producers that are remembered, by id
-     * @param horizonReached tombstones and markers with a horizon up to this time go, in milliseconds by the wall clock
+     * @param offsets the last offset of each key below {@code mappedUntil}, which is a batch boundary
+     * @param producers the active producers by id
+     * @param horizonReached tombstones and markers whose delete horizon is at or before this wall-clock time are
+     *     removed
      */
     public BatchFilter(
             OffsetMap offsets,
@@ -59,7 +60,7 @@ public final class BatchFilter {
         this.horizonReached = horizonReached;
     }
 
-    /** What becomes of the next batch; only its header is needed. */
+    /** Decides on the next batch from its header. */
     public Decision decide(RecordBatch batch) {
         beginsEpoch = batch.partitionLeaderEpoch() != leaderEpoch;
         leaderEpoch = batch.partitionLeaderEpoch();
@@ -78,10 +79,13 @@ public final class BatchFilter {
         return batch.count() == 0 ? Decision.CLEAR : Decision.FILTER;
     }
 
-    /** A marker goes only when an earlier cleaning has left nothing of its transaction, and its horizon has passed. */
+    /**
+     * A marker is removed only after an earlier compaction removed its transaction's records and its delete horizon
+     * passed.
+     */
     private Decision decideMarker(RecordBatch marker) {
-        boolean ofNothing = !withRecords.remove(marker.producerId());
-        if (!ofNothing || marker.baseOffset() >= mappedUntil) {
+        boolean hasNoRecords = !withRecords.remove(marker.producerId());
+        if (!hasNoRecords || marker.baseOffset() >= mappedUntil) {
             return Decision.KEEP;
         }
         if (marker.count() > 0 && marker.deleteHorizon() == RecordBatch.NO_TIMESTAMP) {
@@ -90,32 +94,34 @@ public final class BatchFilter {
         return marker.count() == 0 || marker.deleteHorizon() <= horizonReached ? Decision.CLEAR : Decision.KEEP;
     }
 
-    /** Whether a record of a batch to be filtered stays. */
+    /** Whether to retain a record of a batch whose decision was {@link Decision#FILTER}. */
     public boolean shouldRetainRecord(RecordBatch batch, RecordReader record) {
         ByteBuf key = record.key();
         if (key == null || record.offset() < offsets.get(key)) {
             return false;
         }
-        boolean mayGo = batch.deleteHorizon() != RecordBatch.NO_TIMESTAMP && batch.deleteHorizon() <= horizonReached;
-        return record.value() != null || !mayGo;
+        boolean expired = batch.deleteHorizon() != RecordBatch.NO_TIMESTAMP && batch.deleteHorizon() <= horizonReached;
+        return record.value() != null || !expired;
     }
 
     /**
-     * Whether the batch that was decided on last stays without records. The first of a leader epoch does: where epochs begin, whoever
-     * copies the log learns from its batches alone, and a later beginning would let a former leader keep what nobody else has. So
-     * does one that alone carries its producer's last sequence or epoch.
+     * Whether the last decided batch must be retained even without records.
+     *
+     * <p>The first batch of a leader epoch must be, because followers learn epoch start offsets only from batches. A
+     * later start would let a former leader retain divergent records. So must a batch that carries its producer's last
+     * sequence or epoch.
      */
     public boolean shouldRetainEmptyBatch(RecordBatch batch) {
         return beginsEpoch || isLastOfProducer(batch);
     }
 
     private boolean isLastOfProducer(RecordBatch batch) {
-        ProducerLastBatch tail = batch.hasProducerId() ? producers.get(batch.producerId()) : null;
-        if (tail == null) {
+        ProducerLastBatch last = batch.hasProducerId() ? producers.get(batch.producerId()) : null;
+        if (last == null) {
             return false;
         }
-        return tail.lastDataOffset() >= 0
-                ? batch.lastOffset() == tail.lastDataOffset()
-                : batch.isControl() && batch.producerEpoch() == tail.epoch();
+        return last.lastDataOffset() >= 0
+                ? batch.lastOffset() == last.lastDataOffset()
+                : batch.isControl() && batch.producerEpoch() == last.epoch();
     }
 }

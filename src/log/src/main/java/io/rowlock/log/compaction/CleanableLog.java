@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks at a log for what compaction decides by. Stateless; may wait for the disk where lags are configured. */
+/** Computes the {@link CleanableRange} of a log. Stateless. May block on the disk if a compaction lag is configured. */
 public final class CleanableLog {
 
     private CleanableLog() {}
 
     /**
-     * What of a log can be compacted.
+     * Returns the part of the log that can be compacted.
      *
      * @param cleanedUntil where the last compaction ended; 0 if there was none
      * @param stableUntil the last stable offset

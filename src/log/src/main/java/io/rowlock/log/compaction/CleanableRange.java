@@ -3,24 +3,24 @@ package io.rowlock.log.compaction;
 import java.util.List;
 
 /**
- * Which part of a log can be cleaned now, and whether it should be.
+ * The range of a log that can be compacted now.
  *
  * @param from the first dirty offset
- * @param until where cleaning must end: the base offset of a segment
- * @param cleanBytes of the segments before {@code from}
- * @param dirtyBytes of the segments between
- * @param overdue whether a dirty segment waits for longer than {@code max.compaction.lag.ms}
+ * @param until the first uncleanable offset, which is a segment's base offset
+ * @param cleanBytes the size of the segments before {@code from}
+ * @param dirtyBytes the size of the segments in the range
+ * @param overdue whether a dirty segment is older than {@code max.compaction.lag.ms}
  */
 public record CleanableRange(long from, long until, long cleanBytes, long dirtyBytes, boolean overdue) {
 
     /**
-     * Decides by Kafka's rules. Only whole segments are cleaned, of which every record is confirmed and its transaction decided.
+     * Computes the range by Kafka's rules. It contains only whole segments below the last stable offset.
      *
      * @param closed all closed segments, oldest first
-     * @param logStart where the log begins
-     * @param cleanedUntil where the last cleaning ended; anything outside of the log counts as its start
+     * @param logStart the log start offset
+     * @param cleanedUntil where the last compaction ended; an offset outside the log counts as the log start offset
      * @param stableUntil the last stable offset
-     * @param nowMillis by the wall clock
+     * @param nowMillis wall-clock time
      */
     public static CleanableRange of(
             List<SegmentSummary> closed,
@@ -58,7 +58,7 @@ public record CleanableRange(long from, long until, long cleanBytes, long dirtyB
         return segment.firstTimestamp() > 0 && segment.firstTimestamp() < now - config.maxLagMillis();
     }
 
-    /** The dirty share of what could be clean, from 0 to 1. */
+    /** The dirty share of the cleanable bytes, from 0 to 1. */
     public double dirtyRatio() {
         long total = cleanBytes + dirtyBytes;
         return total == 0 ? 0 : (double) dirtyBytes / total;

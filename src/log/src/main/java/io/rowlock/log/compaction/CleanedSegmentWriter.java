@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Writes what compaction leaves of some segments into one, under names that no start takes for a log. For one thread. */
+/**
+ * Writes the batches that compaction retains into one new segment. The files have the suffix {@code .cleaned}, so
+ * recovery never loads them. Not thread-safe.
+ */
 final class CleanedSegmentWriter implements Closeable {
 
     private final LogEnvironment environment;
@@ -52,7 +55,7 @@ final class CleanedSegmentWriter implements Closeable {
         return LogFiles.withSuffix(path, LogFiles.CLEANED_FILE);
     }
 
-    /** Appends a whole batch, which it copies; its offsets follow those of the last. */
+    /** Appends a copy of the batch. Its offsets must follow those of the previous batch. */
     void append(RecordBatch batch) throws IOException {
         int relativeOffset = (int) (batch.lastOffset() - baseOffset);
         if (batch.maxTimestamp() > maxTimestamp) {
@@ -78,12 +81,12 @@ final class CleanedSegmentWriter implements Closeable {
         buffer.clear();
     }
 
-    /** Bytes so far. */
+    /** The bytes appended so far. */
     int size() {
         return size;
     }
 
-    /** Makes all of it durable; the segment has its files under their temporary names. */
+    /** Syncs the data and the indexes. The returned segment still has its temporary file names. */
     Segment finish() throws IOException {
         if (buffer.isReadable()) {
             flush();
@@ -104,7 +107,7 @@ final class CleanedSegmentWriter implements Closeable {
         }
     }
 
-    /** Removes what was written. */
+    /** Deletes the files. */
     void discard() throws IOException {
         close();
         delete(disk, directory, baseOffset);

@@ -8,7 +8,7 @@ import io.rowlock.protocol.record.RecordBatch;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** Steps through a closed segment's batches for compaction. For one thread. */
+/** Iterates over the batches of a closed segment for compaction, and throws on corruption. Not thread-safe. */
 final class CleanerScan implements Closeable {
 
     private final Segment segment;
@@ -16,7 +16,7 @@ final class CleanerScan implements Closeable {
 
     CleanerScan(Segment segment, int bufferBytes) throws CompactionAbortedException {
         if (!segment.file().tryRetain()) {
-            throw new CompactionAbortedException(segment.file().path() + " has left the log");
+            throw new CompactionAbortedException(segment.file().path() + " was deleted from the log");
         }
         this.segment = segment;
         this.scanner = new BatchScanner(segment.file(), 0, segment.size(), bufferBytes);
@@ -34,16 +34,16 @@ final class CleanerScan implements Closeable {
         return false;
     }
 
-    /** The current batch; only its header is there. */
+    /** The current batch, of which only the header is loaded. */
     RecordBatch header() {
         return scanner.batch();
     }
 
-    /** The current batch with all its bytes. What was damaged must not get a new checksum that hides it. */
+    /** Reads the complete current batch and verifies its CRC, so that a rewrite cannot hide damage behind a new one. */
     RecordBatch load() throws IOException {
         RecordBatch batch = scanner.load();
         if (!batch.hasValidCrc()) {
-            throw corrupt("the checksum of a batch is not that of its bytes");
+            throw corrupt("a batch fails its CRC check");
         }
         return batch;
     }

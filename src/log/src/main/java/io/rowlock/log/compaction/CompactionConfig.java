@@ -1,13 +1,13 @@
 package io.rowlock.log.compaction;
 
 /**
- * A compacted topic's settings, under Kafka's meanings.
+ * The compaction configs of a topic, with Kafka's semantics.
  *
- * @param minCleanableRatio {@code min.cleanable.dirty.ratio}: a log is cleaned when more than this share of it is dirty
- * @param minLagMillis {@code min.compaction.lag.ms}: a segment with a record younger than this is left alone
- * @param maxLagMillis {@code max.compaction.lag.ms}: a log with a dirty segment that began longer ago is cleaned whatever its
- *     ratio; {@link Long#MAX_VALUE} for never
- * @param deleteRetentionMillis {@code delete.retention.ms}: how long after it was first cleaned a tombstone stays at least
+ * @param minCleanableRatio {@code min.cleanable.dirty.ratio}: a log is compacted when its dirty ratio exceeds this
+ * @param minLagMillis {@code min.compaction.lag.ms}: a segment with a younger record is not compacted
+ * @param maxLagMillis {@code max.compaction.lag.ms}: an older dirty segment triggers compaction regardless of the
+ *     ratio; {@link Long#MAX_VALUE} disables this
+ * @param deleteRetentionMillis {@code delete.retention.ms}: how long a tombstone is retained after its first compaction
  */
 public record CompactionConfig(
         double minCleanableRatio, long minLagMillis, long maxLagMillis, long deleteRetentionMillis) {

@@ -7,7 +7,7 @@ import io.rowlock.log.producer.ProducerLastBatch;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What a compaction takes from a log's owner: as it was at one moment, and immutable. */
+/** An immutable snapshot of the log state that one compaction needs, taken on the owner thread. */
 public final class CompactionInput {
 
     private final Path directory;
@@ -18,29 +18,29 @@ public final class CompactionInput {
     private final boolean mayRemoveTombstones;
 
     /**
-     * @param undecidedFrom where the first open transaction begins, or {@link Long#MAX_VALUE}
-     * @param marksMayGo see {@link PartitionLog#captureCompaction}
+     * @param firstUnstableOffset where the first open transaction begins, or {@link Long#MAX_VALUE}
+     * @param mayRemoveTombstones see {@link PartitionLog#captureCompaction}
      */
     public CompactionInput(
             Path directory,
             LogView view,
             LogConfig config,
             Map<Long, ProducerLastBatch> producers,
-            long undecidedFrom,
-            boolean marksMayGo) {
+            long firstUnstableOffset,
+            boolean mayRemoveTombstones) {
         this.directory = directory;
         this.view = view;
         this.config = config;
         this.producers = producers;
-        this.firstUnstableOffset = undecidedFrom;
-        this.mayRemoveTombstones = marksMayGo;
+        this.firstUnstableOffset = firstUnstableOffset;
+        this.mayRemoveTombstones = mayRemoveTombstones;
     }
 
     Path directory() {
         return directory;
     }
 
-    /** What the log held. */
+    /** The log's content at the time of the snapshot. */
     public LogView view() {
         return view;
     }

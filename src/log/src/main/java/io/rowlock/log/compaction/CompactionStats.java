@@ -1,6 +1,6 @@
 package io.rowlock.log.compaction;
 
-/** What a compaction did so far. Belongs to its thread. */
+/** The running totals of one compaction. Not thread-safe. */
 public final class CompactionStats {
 
     private long bytesMapped;
@@ -28,12 +28,12 @@ public final class CompactionStats {
         recordsRemoved += records;
     }
 
-    /** Bytes of dirty records that were looked at for their keys. */
+    /** The bytes of dirty records that were read to build the offset map. */
     public long bytesMapped() {
         return bytesMapped;
     }
 
-    /** Bytes of the segments that were gone through. */
+    /** The bytes of the segments that were cleaned. */
     public long bytesRead() {
         return bytesRead;
     }
@@ -50,7 +50,7 @@ public final class CompactionStats {
         return recordsRemoved;
     }
 
-    /** The most that the map of keys took, in bytes. */
+    /** The peak size of the offset map, in bytes. */
     public long mapBytes() {
         return mapBytes;
     }

@@ -3,8 +3,8 @@ package io.rowlock.log.compaction;
 import io.netty.buffer.ByteBuf;
 
 /**
- * SipHash-2-4 with 128 bits of a record's key. Whoever does not know the secret cannot make two keys meet, which would lose a
- * record. Holds the last result; not thread-safe.
+ * The 128-bit SipHash-2-4 of a record key. A collision would lose a record, and clients cannot construct one without
+ * the secret. Holds the last result. Not thread-safe.
  */
 public final class KeyHash {
 

@@ -14,22 +14,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One compaction of one log, in steps between which its thread may pause or stop: first the dirty records are looked at for
- * their keys, then the segments are written anew, group by group. For one thread at a time, one that may block.
+ * One compaction of one log. It first builds the offset map from the dirty records, then rewrites the segments group by
+ * group. The work is split into steps, so that the caller can pause or stop. Not thread-safe, and blocks on the disk.
  *
- * <p>A step throws {@link CorruptLogException} or {@link UncleanableLogException} where trying again does not help, {@link
- * CompactionAbortedException} if the segments have left the log, {@link DiskFullException} if there is no room.
+ * <p>A step throws:
+ * <ul>
+ *   <li>{@link CorruptLogException} or {@link UncleanableLogException} if a retry cannot help
+ *   <li>{@link CompactionAbortedException} if the segments were deleted
+ *   <li>{@link DiskFullException} if there is not enough space
+ * </ul>
  */
 public final class LogCompaction {
 
-    /** More than any batch holds in practice; it keeps a batch that was made to grow from filling the heap. */
+    /** Larger than any real batch. Stops a decompression bomb from filling the heap. */
     static final long DECOMPRESSED_BYTES_MAX = 1L << 30;
 
     /**
-     * What a step did.
+     * The result of a step.
      *
-     * @param bytes how many bytes it read and wrote
-     * @param replacement to be carried out before the next step; null if there is none
+     * @param bytes the bytes read and written
+     * @param replacement must be applied before the next step; null if there is none
      * @param done whether this was the last step
      */
     public record Step(long bytes, @Nullable SegmentReplacement replacement, boolean done) {}
@@ -51,10 +55,10 @@ public final class LogCompaction {
     private @Nullable SegmentGroupCleaner groupCleaner;
 
     /**
-     * Prepares to clean {@code range} of what {@code input} shows.
+     * Prepares to clean {@code range} of the log in {@code input}.
      *
-     * @param offsets empty
-     * @param bufferBytes of each of the two buffers for reading and writing, which grow for larger batches
+     * @param offsets an empty map
+     * @param bufferBytes the initial size of the read buffer and of the write buffer; both grow for larger batches
      */
     public LogCompaction(
             LogEnvironment environment,
@@ -89,7 +93,7 @@ public final class LogCompaction {
         return segments;
     }
 
-    /** Does the work of about {@code bytes} more bytes. */
+    /** Processes about {@code bytes} more bytes. */
     public Step step(int bytes) throws IOException {
         if (!mapBuilder.isDone()) {
             long mapped = mapBuilder.step(bytes);
@@ -120,7 +124,7 @@ public final class LogCompaction {
 
     private BatchFilter plan() {
         LogView view = input.view();
-        // Where nothing new was mapped there is nothing to do yet.
+        // If nothing new was mapped, there is nothing to clean yet.
         List<Segment> all = mapBuilder.mappedUntil() > from ? segments(0, mapBuilder.mappedUntil()) : List.of();
         List<SegmentSummary> described = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -147,7 +151,7 @@ public final class LogCompaction {
     private SegmentGroupCleaner begin(List<Segment> group, BatchFilter decisions) throws IOException {
         long needed = group.stream().mapToLong(Segment::size).sum();
         if (disk.usableBytes(input.directory()) < needed) {
-            throw new DiskFullException("compaction needs room for " + needed + " bytes", null);
+            throw new DiskFullException("compaction needs " + needed + " bytes of free disk space", null);
         }
         long base = group.get(0).baseOffset();
         CleanedSegmentWriter writer = new CleanedSegmentWriter(
@@ -160,7 +164,7 @@ public final class LogCompaction {
         return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
     }
 
-    /** Where the log is clean up to, once the last step is done. */
+    /** The first dirty offset after the last step. */
     public long cleanedUntil() {
         return mapBuilder.mappedUntil();
     }
@@ -169,7 +173,7 @@ public final class LogCompaction {
         return stats;
     }
 
-    /** Lets go of files, and removes what is half-written. */
+    /** Releases the files and deletes a partly written segment. */
     public void close() throws IOException {
         mapBuilder.close();
         if (groupCleaner != null) {

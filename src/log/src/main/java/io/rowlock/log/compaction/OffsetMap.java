@@ -3,8 +3,8 @@ package io.rowlock.log.compaction;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The last offset of each key, by the key's 128-bit hash: 24 bytes a slot, whatever the length of the key. Grows with the keys,
- * in parts, and never beyond its bound. Not thread-safe.
+ * Maps the 128-bit hash of each key to its last offset, with 24 bytes per slot regardless of the key's length. Its hash
+ * tables grow independently, up to a total size limit. Not thread-safe.
  */
 public final class OffsetMap {
 
@@ -12,7 +12,7 @@ public final class OffsetMap {
     private static final int LONGS_PER_SLOT = 3;
     private static final int PARTS = 64;
     private static final int FIRST_SLOTS = 8;
-    /** A table this full grows as long as it may; only a table that may not is filled up to the load factor. */
+    /** A table grows at this load. Only a table at its maximum size fills up to the configured load factor. */
     private static final double GROWS_AT = 0.7;
 
     private static final long[] NONE = {};
@@ -26,8 +26,8 @@ public final class OffsetMap {
     private long slots;
 
     /**
-     * @param bytesMax of all slots together
-     * @param loadFactor how full the slots may become, above 0 and at most 1
+     * @param bytesMax the size limit of all slots together
+     * @param loadFactor the maximum load, above 0 and at most 1
      */
     public OffsetMap(long bytesMax, double loadFactor, KeyHash hash) {
         this.hash = hash;
@@ -38,7 +38,7 @@ public final class OffsetMap {
         }
     }
 
-    /** Says that {@code key} stands at {@code offset}, which is the last so far. False if it is new and there is no room. */
+    /** Sets the last offset of {@code key}. Returns false if the key is new and the map is full. */
     public boolean put(ByteBuf key, long offset) {
         hash.compute(key);
         int part = partOf(hash.second());
@@ -74,7 +74,7 @@ public final class OffsetMap {
         return (int) second & (PARTS - 1);
     }
 
-    /** Where the hash stands in {@code table}, or the free slot where it belongs; one is always free. */
+    /** Returns the slot of the current hash, or the free slot for it. A table always has a free slot. */
     private int find(long[] table) {
         return find(table, hash.first(), hash.second());
     }
@@ -114,12 +114,12 @@ public final class OffsetMap {
         return larger;
     }
 
-    /** How many keys there are. */
+    /** The number of keys. */
     public int size() {
         return size;
     }
 
-    /** What the slots take in memory. */
+    /** The memory that the slots use, in bytes. */
     public long bytes() {
         return slots * SLOT_BYTES;
     }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The first half of a compaction: finds the last offset of each key among the dirty records. For one thread. */
+/** The first phase of a compaction: records the last offset of each key in the dirty range. Not thread-safe. */
 final class OffsetMapBuilder implements Closeable {
 
     private final List<Segment> segments;
@@ -38,17 +38,17 @@ final class OffsetMapBuilder implements Closeable {
         return done;
     }
 
-    /** Where what is mapped ends: at a batch's end, if not at that of the range. */
+    /** The end offset of the mapped range: the end of the dirty range, or an earlier batch boundary. */
     long mappedUntil() {
         return until;
     }
 
-    /** How the transactions of the range ended. */
+    /** The outcomes of the transactions in the range. */
     TransactionOutcomes transactions() {
         return transactions;
     }
 
-    /** Takes in the batches of about so many bytes; returns how many they were. */
+    /** Maps about {@code bytes} of batches. Returns the bytes read. */
     long step(int bytes) throws IOException {
         long taken = 0;
         while (!done && taken < bytes) {
@@ -74,7 +74,7 @@ final class OffsetMapBuilder implements Closeable {
 
     private void mapBatch(CleanerScan at) throws IOException {
         RecordBatch header = at.header();
-        // Loading the batch moves what the header is a view of.
+        // Read it first: loading the batch overwrites the buffer behind the header.
         long baseOffset = header.baseOffset();
         if (!transactionsKnown && (header.isTransactional() || header.isControl())) {
             scanTransactions(baseOffset);
@@ -98,21 +98,21 @@ final class OffsetMapBuilder implements Closeable {
             }
             return true;
         } catch (InvalidRecordsException e) {
-            throw at.corrupt("the records of a batch cannot be read: " + e.getMessage());
+            throw at.corrupt("cannot read the records of a batch: " + e.getMessage());
         }
     }
 
-    /** There is no room for more keys: the rest is for the next time. */
+    /** Ends the mapped range at {@code offset} because the map is full. The next compaction continues there. */
     private void stopAtFullMap(long offset) throws IOException {
         if (offset <= from) {
             throw new UncleanableLogException("the keys of one batch at offset " + offset
-                    + " do not fit into log.cleaner.dedupe.buffer.size; write more");
+                    + " do not fit into log.cleaner.dedupe.buffer.size; raise that setting");
         }
         until = offset;
         done = true;
     }
 
-    /** Looks ahead, which costs another pass and is done only where there are transactions. */
+    /** Scans ahead for transaction markers. This extra pass runs only if the range contains transactions. */
     private void scanTransactions(long firstOffset) throws IOException {
         transactionsKnown = true;
         for (Segment segment : segments.subList(current, segments.size())) {
@@ -136,7 +136,7 @@ final class OffsetMapBuilder implements Closeable {
         try (RecordReader reader = RecordReader.open(marker, LogCompaction.DECOMPRESSED_BYTES_MAX)) {
             transactions.onControlBatch(marker, reader.next() ? reader.key() : null);
         } catch (InvalidRecordsException e) {
-            throw ahead.corrupt("a marker cannot be read: " + e.getMessage());
+            throw ahead.corrupt("cannot read a transaction marker: " + e.getMessage());
         }
     }
 

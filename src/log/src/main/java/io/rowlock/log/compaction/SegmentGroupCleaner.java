@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one segment of some neighbours, without what the retention lets go. For one thread. */
+/** Merges adjacent segments into one, without the records that the {@link BatchFilter} removes. Not thread-safe. */
 final class SegmentGroupCleaner implements Closeable {
 
     private final Disk disk;
@@ -27,18 +27,18 @@ final class SegmentGroupCleaner implements Closeable {
     private boolean changed;
     private boolean done;
 
-    /** @param newHorizon of tombstones and markers that have none, in milliseconds */
+    /** @param newHorizon the delete horizon for tombstones and markers that have none yet, in milliseconds */
     SegmentGroupCleaner(
             Disk disk,
             List<Segment> group,
-            BatchFilter retention,
+            BatchFilter batchFilter,
             CleanedSegmentWriter writer,
             CompactionStats stats,
             long newHorizon,
             int bufferBytes) {
         this.disk = disk;
         this.group = group;
-        this.batchFilter = retention;
+        this.batchFilter = batchFilter;
         this.writer = writer;
         this.stats = stats;
         this.newDeleteHorizon = newHorizon;
@@ -50,7 +50,7 @@ final class SegmentGroupCleaner implements Closeable {
         return done;
     }
 
-    /** Handles the batches of about so many bytes; returns how many were read and written. */
+    /** Processes about {@code bytes} of batches. Returns the bytes read plus the bytes written. */
     long step(int bytes) throws IOException {
         long read = 0;
         int before = writer.size();
@@ -92,18 +92,18 @@ final class SegmentGroupCleaner implements Closeable {
 
     private void filter(CleanerScan at, RecordBatch batch) throws IOException {
         BatchRewriter rewriter = new BatchRewriter(batch);
-        boolean marks = false;
+        boolean hasTombstones = false;
         try (RecordReader reader = RecordReader.open(batch, LogCompaction.DECOMPRESSED_BYTES_MAX)) {
             while (reader.next()) {
                 if (batch.isControl() || batchFilter.shouldRetainRecord(batch, reader)) {
                     rewriter.retain(reader);
-                    marks |= batch.isControl() || reader.value() == null;
+                    hasTombstones |= batch.isControl() || reader.value() == null;
                 }
             }
         } catch (InvalidRecordsException e) {
-            throw at.corrupt("the records of a batch cannot be read: " + e.getMessage());
+            throw at.corrupt("cannot read the records of a batch: " + e.getMessage());
         }
-        boolean needsHorizon = marks && batch.deleteHorizon() == RecordBatch.NO_TIMESTAMP;
+        boolean needsHorizon = hasTombstones && batch.deleteHorizon() == RecordBatch.NO_TIMESTAMP;
         if (rewriter.count() == 0) {
             removeRecords(at, batch);
         } else if (rewriter.count() == batch.count() && !needsHorizon) {
@@ -116,8 +116,8 @@ final class SegmentGroupCleaner implements Closeable {
     }
 
     /**
-     * The last batch of a segment stays, if only as an empty one: then the segment ends where the next one begins, and a gap
-     * between two always means that something is missing.
+     * Removes all records of a batch. The group's last batch is retained as an empty batch, so that the segment ends
+     * where the next one begins. A gap between segments then always means data loss.
      */
     private void removeRecords(CleanerScan at, RecordBatch batch) throws IOException {
         stats.addRemoved(batch.count());
@@ -132,7 +132,7 @@ final class SegmentGroupCleaner implements Closeable {
         }
     }
 
-    /** What takes the group's place; null if it stays as it is. */
+    /** Returns the replacement for the group, or null if nothing changed. */
     @Nullable
     SegmentReplacement finish() throws IOException {
         if (!changed) {
@@ -144,7 +144,7 @@ final class SegmentGroupCleaner implements Closeable {
         return new SegmentReplacement(disk, group, cleaned);
     }
 
-    /** Removes what was written so far. */
+    /** Deletes the partly written segment. */
     void discard() throws IOException {
         close();
         writer.discard();

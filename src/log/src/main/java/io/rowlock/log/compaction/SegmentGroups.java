@@ -3,7 +3,7 @@ package io.rowlock.log.compaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which neighbours become one segment: as many as stay within the limits before anything is taken out of them. */
+/** Groups adjacent segments for merging. Each group fits the segment limits even if compaction removes nothing. */
 public final class SegmentGroups {
 
     private static final int SMALLEST_BATCH = 61;
@@ -12,7 +12,7 @@ public final class SegmentGroups {
     private SegmentGroups() {}
 
     /**
-     * How many segments each group takes, in order.
+     * Returns the number of segments in each group, in order.
      *
      * @param segments without gaps between them
      * @param segmentBytesMax {@code segment.bytes}
@@ -21,7 +21,7 @@ public final class SegmentGroups {
      */
     public static List<Integer> of(
             List<SegmentSummary> segments, int segmentBytesMax, int indexIntervalBytes, int indexBytesMax) {
-        // More entries than these no segment has, however its batches lie.
+        // The worst case for the number of index entries, regardless of the batch sizes.
         long bytesPerEntry = Math.max(SMALLEST_BATCH, indexIntervalBytes + 1L);
         long entriesMax = indexBytesMax / LARGEST_ENTRY_BYTES - 2L;
         long bytesMax = Math.min(segmentBytesMax, Math.max(0, entriesMax) * bytesPerEntry);

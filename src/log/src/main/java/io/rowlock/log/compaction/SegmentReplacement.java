@@ -10,10 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One segment in the place of some. Goes like this, so that a crash at any point leaves the one or the others, whole: the owner
- * agrees ({@link PartitionLog#beginReplacement}), the files are marked as valid ({@link #commit}), the owner publishes the new
- * segment ({@link PartitionLog#publishReplacement}), the old files make room ({@link #finishRenames}), and the owner takes note
- * ({@link PartitionLog#endReplacement}). What touches the disk belongs on a thread that may block.
+ * Replaces adjacent segments with one compacted segment. A crash at any step leaves either the old segments or the new
+ * one.
+ * <ol>
+ *   <li>The owner thread accepts the replacement: {@link PartitionLog#beginReplacement}.
+ *   <li>A pool thread marks the new files as valid: {@link #commit}.
+ *   <li>The owner thread publishes the new segment: {@link PartitionLog#publishReplacement}.
+ *   <li>A pool thread renames the old and the new files: {@link #finishRenames}.
+ *   <li>The owner thread ends the replacement: {@link PartitionLog#endReplacement}.
+ * </ol>
  */
 public final class SegmentReplacement {
 
@@ -29,7 +34,7 @@ public final class SegmentReplacement {
         this.cleaned = cleaned;
     }
 
-    /** Where the old segments stand among {@code closed}, or -1 if not all of them are there any more. */
+    /** The index of the first old segment in {@code closed}, or -1 if any of them is missing. */
     public int indexIn(Segment[] closed) {
         int at = Arrays.asList(closed).indexOf(old.get(0));
         boolean whole = at >= 0
@@ -38,7 +43,7 @@ public final class SegmentReplacement {
         return whole ? at : -1;
     }
 
-    /** The old segments leave the log; the producers' state where the new one begins stays. */
+    /** Returns the old segments for deletion. The producer snapshot at the new segment's base offset is retained. */
     public List<Segment> detachOldSegments() {
         old.get(0).retainSnapshot();
         return old;
@@ -48,7 +53,7 @@ public final class SegmentReplacement {
     public Segment[] applyTo(Segment[] closed) {
         int at = indexIn(closed);
         if (at < 0) {
-            throw new IllegalStateException("segments left " + directory + " while they were replaced");
+            throw new IllegalStateException("segments of " + directory + " were deleted during their replacement");
         }
         Segment[] next = new Segment[closed.length - old.size() + 1];
         System.arraycopy(closed, 0, next, 0, at);
@@ -57,24 +62,30 @@ public final class SegmentReplacement {
         return next;
     }
 
-    /** From when this returns, a start completes what is begun here. A failure leaves open which it is: the log must fail. */
+    /**
+     * Commits the replacement, so that recovery completes it after a crash. After a failure the outcome is unknown, and
+     * the caller must fail the log.
+     */
     public void commit() throws IOException {
         cleaned.rename(LogFiles.SWAP_FILE);
         disk.syncDirectory(directory);
     }
 
-    /** Gives the new segment its names. A failure means that the log must fail, as with {@link #commit}. */
+    /**
+     * Marks the old files as deleted and gives the new files their final names. After a failure the caller must fail
+     * the log.
+     */
     public void finishRenames() throws IOException {
         for (Segment segment : old) {
             segment.renameForDeletion();
         }
-        // None of them may come back when the new one has its name.
+        // The old files must not reappear after the new ones have taken their names.
         disk.syncDirectory(directory);
         cleaned.rename("");
         disk.syncDirectory(directory);
     }
 
-    /** Removes the files of the new segment; instead of {@link #commit}. */
+    /** Deletes the new segment's files. The alternative to {@link #commit}. */
     public void discard() throws IOException {
         cleaned.file().retire();
         CleanedSegmentWriter.delete(disk, directory, cleaned.baseOffset());

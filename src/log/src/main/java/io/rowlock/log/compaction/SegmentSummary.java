@@ -1,10 +1,10 @@
 package io.rowlock.log.compaction;
 
 /**
- * What decisions need to know of a closed segment.
+ * The properties of a closed segment that compaction planning needs.
  *
- * @param endOffset where the next segment begins
- * @param firstTimestamp of its first batch in milliseconds, or -1 where that is unknown or not needed
- * @param maxTimestamp the largest of its batches in milliseconds, or -1 likewise
+ * @param endOffset the base offset of the next segment
+ * @param firstTimestamp the timestamp of its first batch in milliseconds, or -1 if unknown or not needed
+ * @param maxTimestamp its largest timestamp in milliseconds, or -1 if unknown or not needed
  */
 public record SegmentSummary(long baseOffset, long endOffset, int bytes, long firstTimestamp, long maxTimestamp) {}

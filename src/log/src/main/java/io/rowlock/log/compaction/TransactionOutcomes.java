@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the transactions of a stretch of log ended, from its batches in order. What began before the stretch counts as committed:
- * an earlier cleaning took what was aborted. Not thread-safe.
+ * Collects the outcomes of the transactions in a range of the log from its batches, in order. Records before the range
+ * count as committed, because an earlier compaction removed the aborted ones. Not thread-safe.
  */
 public final class TransactionOutcomes {
 
@@ -21,14 +21,14 @@ public final class TransactionOutcomes {
     private final Map<Long, Long> open = new HashMap<>();
     private final Map<Long, List<Aborted>> aborted = new HashMap<>();
 
-    /** A batch of records; only its header is needed. */
+    /** Records a data batch. Only its header is needed. */
     public void onDataBatch(RecordBatch batch) {
         if (batch.isTransactional()) {
             open.putIfAbsent(batch.producerId(), batch.baseOffset());
         }
     }
 
-    /** A control batch with the key of its record: a version and a type (KIP-98); null where there is no record any more. */
+    /** Records a control batch. {@code key} holds the version and the type (KIP-98), and is null for an empty batch. */
     public void onControlBatch(RecordBatch batch, @Nullable ByteBuf key) {
         Long first = open.remove(batch.producerId());
         boolean abort = key != null

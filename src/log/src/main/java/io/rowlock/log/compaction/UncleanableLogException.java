@@ -3,7 +3,7 @@ package io.rowlock.log.compaction;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A log cannot be compacted, and trying again would not help. The message is for an operator. */
+/** Thrown when a log cannot be compacted and a retry would not help. The message is written for an operator. */
 public final class UncleanableLogException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -1,7 +1,4 @@
-/**
- * What compaction decides, without input or output: which part of a log is to be cleaned, what the newest record of a key is,
- * what becomes of a batch, which segments become one.
- */
+/** Log compaction: selects the range to clean, builds the offset map, rewrites segments and swaps them in. */
 @NullMarked
 package io.rowlock.log.compaction;
 

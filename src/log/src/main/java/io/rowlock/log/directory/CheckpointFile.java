@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Kafka's text file of one offset per partition: a version, a count, and lines of topic, partition and offset. */
+/**
+ * Reads and writes Kafka's offset checkpoint format: a version, a count, and one line of topic, partition and offset
+ * for each partition.
+ */
 public final class CheckpointFile {
 
     private static final String VERSION = "0";
@@ -28,7 +31,7 @@ public final class CheckpointFile {
         disk.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** An absent file holds nothing. Throws {@link CorruptLogException} for anything that {@link #write} does not write. */
+    /** Returns an empty map if the file is missing. Throws {@link CorruptLogException} if it is malformed. */
     public static Map<TopicPartition, Long> read(Disk disk, Path file) throws IOException {
         String text;
         try {
@@ -39,7 +42,7 @@ public final class CheckpointFile {
         String[] lines = text.split("\n");
         try {
             if (lines.length < 2 || !lines[0].equals(VERSION) || Integer.parseInt(lines[1]) != lines.length - 2) {
-                throw new CorruptLogException(file, 0, "it is no checkpoint of offsets");
+                throw new CorruptLogException(file, 0, "it is not a valid offset checkpoint");
             }
             Map<TopicPartition, Long> offsets = new HashMap<>();
             for (int i = 2; i < lines.length; i++) {
@@ -49,7 +52,7 @@ public final class CheckpointFile {
             }
             return offsets;
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw new CorruptLogException(file, 0, "it is no checkpoint of offsets");
+            throw new CorruptLogException(file, 0, "it is not a valid offset checkpoint");
         }
     }
 }

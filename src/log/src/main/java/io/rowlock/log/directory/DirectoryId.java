@@ -35,7 +35,7 @@ final class DirectoryId {
             if (DirectoryOwner.read(disk, root) != null) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "{0} is missing, so this counts as another data directory. Its records stay, but its replicas leave"
+                        "{0} is missing, so the node treats this as a new data directory. Its records are retained, but its replicas leave"
                                 + " the ISR. A partition without another in-sync replica needs an unclean leader election.",
                         file);
             }
@@ -46,7 +46,7 @@ final class DirectoryId {
         }
         DirectoryOwner owner = DirectoryOwner.read(disk, root);
         if (owner == null) {
-            throw new CorruptLogException(file, 0, "it names no directory.id");
+            throw new CorruptLogException(file, 0, "it has no directory.id");
         }
         LOG.log(System.Logger.Level.WARNING, "{0} is damaged. It is restored from {1}.", file, DirectoryOwner.FILE);
         return write(disk, file, owner.directoryId());

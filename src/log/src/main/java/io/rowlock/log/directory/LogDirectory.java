@@ -11,7 +11,6 @@ import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.compaction.CompactionInput;
 import io.rowlock.log.compaction.LogCompaction;
 import io.rowlock.log.compaction.OffsetMap;
-import io.rowlock.log.file.Base64Uuid;
 import io.rowlock.log.file.InconsistentTopicIdException;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
@@ -19,14 +18,9 @@ import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.ports.Disk;
-import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,27 +31,20 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's data directory: its lock, its identity, and the checkpoints from which its logs are opened. The files have
- * Kafka's names and formats. Thread-safe; none of it is on a hot path.
+ * A node's data directory. Holds its lock, opens its logs, and maintains their checkpoints. The files have Kafka's
+ * names and formats. Thread-safe, and not on a hot path.
  */
 public final class LogDirectory implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());
 
     private static final String LOCK = ".lock";
-    private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
-    private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
-    private static final String LOG_STARTS = "log-start-offset-checkpoint";
-    /** The longest line of a checkpoint: a topic's name of 249 characters, two numbers, two spaces and a line feed. */
+
+    /** The longest checkpoint line: a topic name of 249 characters, 2 numbers, 2 spaces and a line feed. */
     private static final int CHECKPOINT_LINE_BYTES = 249 + 10 + 19 + 3;
 
-    private static final int NAME_BYTES_MAX = 255;
-
-    /** More than a log is ever cut while it is open. */
-    private static final long CUTS_PER_LOG = 1L << 32;
-
-    private static final String CLEANED = "cleaner-offset-checkpoint";
-    private static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
+    /** More truncations than an open log ever has, so that the counters of different logs never overlap. */
+    private static final long TRUNCATIONS_PER_LOG = 1L << 32;
 
     private final LogEnvironment environment;
     private final Disk disk;
@@ -67,18 +54,19 @@ public final class LogDirectory implements AutoCloseable {
     private final CaseConflicts caseConflicts;
     private final OptionalLong cleanShutdownEpoch;
     private final PageCacheMarker pageCache;
-    private final OffsetCheckpoint recoveryPoints;
-    private final OffsetCheckpoint logStarts;
-    private final OffsetCheckpoint cleaned;
-    private final OffsetCheckpoint highWatermarks;
+    private final PartitionDirectories directories;
+
+    /** Guarded by this, like all other mutable state. */
+    private final LogCheckpoints checkpoints;
+
     private final SpareSpace spare;
     private final PartitionInventory inventory;
     private final List<MissingLog> missingLogs;
 
-    /** The logs that were opened since: the clean shutdown says nothing of them any more. */
+    /** The logs that this process has opened. The last clean shutdown no longer applies to them. */
     private final Set<TopicPartition> opened = new HashSet<>();
 
-    /** The log that was opened last of each partition: it tells which checkpoints are from before a cut. */
+    /** The most recently opened log of each partition. Its truncation count reveals stale checkpoints. */
     private final Map<TopicPartition, PartitionLog> logs = new HashMap<>();
 
     private long openings;
@@ -89,35 +77,28 @@ public final class LogDirectory implements AutoCloseable {
             Disk.DiskLock lock,
             UUID id,
             OptionalLong cleanShutdownEpoch,
-            PageCacheMarker pageCache,
-            OffsetCheckpoint recoveryPoints,
-            OffsetCheckpoint logStarts,
-            OffsetCheckpoint cleaned,
-            OffsetCheckpoint highWatermarks,
-            SpareSpace spare)
+            PageCacheMarker pageCache)
             throws IOException {
         this.environment = environment;
         this.disk = environment.disk();
         this.root = root;
         this.lock = lock;
         this.id = id;
-        this.caseConflicts = new CaseConflicts(disk, root, LOCK);
         this.cleanShutdownEpoch = cleanShutdownEpoch;
         this.pageCache = pageCache;
-        this.recoveryPoints = recoveryPoints;
-        this.logStarts = logStarts;
-        this.cleaned = cleaned;
-        this.highWatermarks = highWatermarks;
-        this.spare = spare;
+        this.checkpoints = LogCheckpoints.load(disk, root);
+        this.spare = SpareSpace.open(disk, root);
+        this.caseConflicts = new CaseConflicts(disk, root, LOCK);
+        this.directories = new PartitionDirectories(environment, root, caseConflicts);
         this.inventory = PartitionInventory.read(disk, root);
-        this.missingLogs = inventory.removeMissing(recoveryPoints, logStarts, cleanShutdownEpoch.isPresent());
+        this.missingLogs = inventory.removeMissing(
+                checkpoints.recoveryPoints(), checkpoints.logStarts(), cleanShutdownEpoch.isPresent());
     }
 
     /**
-     * Takes the directory for this process, and creates it with a new id if there is none. The mark of a clean shutdown is
-     * read and removed: from now on only the checkpoints count.
+     * Locks the directory, and creates it with a new id if necessary. Reads and deletes the clean shutdown marker.
      *
-     * @throws DirectoryLockedException if another process has it
+     * @throws DirectoryLockedException if another process holds the lock
      * @throws ForeignDirectoryException if it holds logs of another broker
      */
     public static LogDirectory open(LogEnvironment environment, Path root) throws IOException {
@@ -131,28 +112,10 @@ public final class LogDirectory implements AutoCloseable {
         try {
             boolean isNew = !disk.exists(root.resolve(DirectoryId.FILE));
             UUID id = DirectoryId.load(environment, root);
-            OptionalLong cleanEpoch = readCleanShutdown(disk, root);
+            OptionalLong cleanEpoch = CleanShutdownFile.read(disk, root);
             PageCacheMarker pageCache = PageCacheMarker.read(disk, root, isNew || cleanEpoch.isPresent());
-            removeCleanShutdown(disk, root);
-            LogDirectory opened = new LogDirectory(
-                    environment,
-                    root,
-                    lock,
-                    id,
-                    cleanEpoch,
-                    pageCache,
-                    loadDispensable(
-                            disk, root.resolve(RECOVERY_POINTS), "After a crash, every log is checked from its start"),
-                    loadDispensable(
-                            disk,
-                            root.resolve(LOG_STARTS),
-                            "Each log starts with its first segment, so records deleted from that segment are readable again"),
-                    loadDispensable(disk, root.resolve(CLEANED), "Compaction starts from the beginning of each log"),
-                    loadDispensable(
-                            disk,
-                            root.resolve(HIGH_WATERMARKS),
-                            "What was confirmed is found out again once replicas have fetched"),
-                    SpareSpace.open(disk, root));
+            CleanShutdownFile.delete(disk, root);
+            LogDirectory opened = new LogDirectory(environment, root, lock, id, cleanEpoch, pageCache);
             opened.purgeLeftovers();
             return opened;
         } catch (IOException | RuntimeException e) {
@@ -161,7 +124,7 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** Syncs even what exists: whoever made it may have died before it was durable. */
+    /** Also syncs an existing directory, because its creator may have crashed before the sync. */
     private static void createDurably(Disk disk, Path directory) throws IOException {
         Path parent = directory.getParent();
         if (parent == null) {
@@ -175,40 +138,13 @@ public final class LogDirectory implements AutoCloseable {
         disk.syncDirectory(directory);
     }
 
-    /** What it says can be found out again: a damaged one only costs time. */
-    private static OffsetCheckpoint loadDispensable(Disk disk, Path file, String consequence) throws IOException {
-        try {
-            return OffsetCheckpoint.load(disk, file);
-        } catch (CorruptLogException | AccessDeniedException e) {
-            String problem = e instanceof CorruptLogException ? e.getMessage() : file + " is not readable";
-            LOG.log(System.Logger.Level.WARNING, "{0}. {1}.", problem, consequence);
-            return OffsetCheckpoint.empty(disk, file);
-        }
+    private void purgeLeftovers() throws IOException {
+        Set<String> names = new HashSet<>(disk.list(root));
+        checkpoints.removeStale(missingLogs, names);
+        directories.purgeDeleted(names);
     }
 
-    private static void removeCleanShutdown(Disk disk, Path root) throws IOException {
-        if (disk.exists(root.resolve(CLEAN_SHUTDOWN))) {
-            disk.deleteIfExists(root.resolve(CLEAN_SHUTDOWN));
-            disk.syncDirectory(root);
-        }
-    }
-
-    private static OptionalLong readCleanShutdown(Disk disk, Path root) throws IOException {
-        String text;
-        try {
-            text = new String(disk.readAll(root.resolve(CLEAN_SHUTDOWN)), StandardCharsets.UTF_8);
-        } catch (NoSuchFileException | AccessDeniedException unusable) {
-            return OptionalLong.empty();
-        }
-        String digits = text.replaceAll("(?s).*\"brokerEpoch\":\\s*(-?\\d+).*", "$1");
-        try {
-            return OptionalLong.of(Long.parseLong(digits));
-        } catch (NumberFormatException otherFormat) {
-            return OptionalLong.empty();
-        }
-    }
-
-    /** Made at random when the directory was made; tells it from every other. */
+    /** The random id that the directory received when it was created. */
     public UUID id() {
         return id;
     }
@@ -222,7 +158,7 @@ public final class LogDirectory implements AutoCloseable {
         return caseConflicts.ignoresCase();
     }
 
-    /** What the directory is on. */
+    /** The disk that holds the directory. */
     public Disk disk() {
         return disk;
     }
@@ -233,8 +169,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Of which topics earlier processes acknowledged what may be gone: it was not synced then, the last process was not stopped
-     * cleanly, and the machine has started anew since. The same at later starts until {@link #markLossReported()}.
+     * The topics that may have lost acknowledged records: the records were unsynced, the last shutdown was unclean, and
+     * the machine has rebooted since. Later starts return the same until {@link #markLossReported()}.
      */
     public UnsyncedTopics possiblyLostTopics() {
         return pageCache.possiblyLostTopics();
@@ -245,22 +181,25 @@ public final class LogDirectory implements AutoCloseable {
         return missingLogs;
     }
 
-    /** To be called once the cluster counts with what {@link #possiblyLostTopics()} says, so that it is not told again. */
+    /** Call after the cluster has recorded {@link #possiblyLostTopics()}, so that the loss is not reported again. */
     public void markLossReported() throws IOException {
         pageCache.markLossReported();
     }
 
-    /** What may be acknowledged before it is synced, because that is {@linkplain #addUnsyncedTopics noted}. Does not block. */
+    /** The topics that may be acknowledged before a sync. See {@link #addUnsyncedTopics}. Does not block. */
     public UnsyncedTopics unsyncedTopics() {
         return pageCache.unsynced();
     }
 
-    /** Notes durably, until the next clean stop, that topics are acknowledged before they are synced. Belongs on a pool thread. */
+    /**
+     * Durably records, until the next clean shutdown, that these topics are acknowledged before a sync. Blocks on the
+     * disk.
+     */
     public void addUnsyncedTopics(UnsyncedTopics topics) throws IOException {
         pageCache.addUnsynced(topics);
     }
 
-    /** The partitions that have a directory, with their topic ids. Directories of other shapes are left alone. */
+    /** The partitions that have a directory, with their topic ids. Ignores directories with other names. */
     public Map<TopicPartition, UUID> partitions() throws IOException {
         Map<TopicPartition, UUID> found = new HashMap<>();
         for (String name : disk.list(root)) {
@@ -275,7 +214,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private @Nullable UUID topicIdOnDisk(TopicPartition partition) throws IOException {
         try {
-            return PartitionMetadataFile.read(disk, root.resolve(partition.directoryName()));
+            return PartitionMetadataFile.read(disk, directories.path(partition));
         } catch (CorruptLogException damaged) {
             return listedTopicId(partition);
         }
@@ -286,61 +225,48 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * How many bytes of records a partition's files hold, whether or not they can be served; 0 if there are none. For what is
-     * not open: an open log knows. Waits for the disk.
+     * The size of a partition's segment files, or 0. For logs that are not open, including corrupt ones. Blocks on the
+     * disk.
      */
     public long bytesOnDisk(TopicPartition partition) throws IOException {
-        Path directory = root.resolve(partition.directoryName());
-        long bytes = 0;
-        for (String name : hasDirectory(partition) ? disk.list(directory) : List.<String>of()) {
-            if (name.endsWith(LogFiles.LOG)) {
-                try (DiskFile file = disk.openForRead(directory.resolve(name))) {
-                    bytes += file.size();
-                }
-            }
-        }
-        return bytes;
+        return directories.segmentBytes(partition);
     }
 
     /**
-     * Has the next opening of a partition's log, if there is one, write anew what was not synced for certain. For a log of which
-     * others say that it failed: the process that saw a sync fail may not have been able to leave word of it here.
+     * Makes the next recovery of the partition's log rewrite its unsynced files. Use it when the cluster knows the
+     * replica as offline, because the process whose sync failed may have been unable to write the marker.
      */
     public void markSyncFailed(TopicPartition partition) throws IOException {
-        Path directory = root.resolve(partition.directoryName());
-        if (hasDirectory(partition)) {
-            SyncFailureMarker.mark(disk, directory.resolve(LogFiles.SYNC_FAILED));
+        if (directories.exists(partition)) {
+            SyncFailureMarker.mark(disk, directories.path(partition).resolve(LogFiles.SYNC_FAILED));
         }
     }
 
-    /** Opens a partition's log from what the checkpoints say, and creates it if there is none. Blocks on the disk. */
+    /** Opens a partition's log from its checkpoints, and creates it if necessary. Blocks on the disk. */
     public PartitionLog openLog(
             TopicPartition partition, UUID topicId, LogConfig config, ProducerStateConfig producerConfig)
             throws IOException {
         caseConflicts.claim(partition);
-        LogOpenContext opening;
+        LogOpenContext context;
         synchronized (this) {
             rewriteInventoryIfDue();
-            logStarts.writeIfRemoved(partition);
-            recoveryPoints.writeIfRemoved(partition);
-            cleaned.writeIfRemoved(partition);
-            highWatermarks.writeIfRemoved(partition);
-            opening = new LogOpenContext(
+            checkpoints.writeIfRemoved(partition);
+            context = new LogOpenContext(
                     opened.add(partition) && cleanShutdownEpoch.isPresent(),
-                    recoveryPoints.get(partition),
-                    logStarts.get(partition),
+                    checkpoints.recoveryPoints().get(partition),
+                    checkpoints.logStarts().get(partition),
                     (recoveryPoint, logStart) ->
                             lowerCheckpoints(Map.of(partition, recoveryPoint), Map.of(partition, logStart)),
-                    CUTS_PER_LOG * openings++);
+                    TRUNCATIONS_PER_LOG * openings++);
         }
-        Path directory = root.resolve(partition.directoryName());
+        Path directory = directories.path(partition);
         PartitionLog log;
         try {
-            log = PartitionLog.open(environment, directory, topicId, config, producerConfig, opening);
+            log = PartitionLog.open(environment, directory, topicId, config, producerConfig, context);
         } catch (InconsistentTopicIdException e) {
             if (topicId.equals(listedTopicId(partition))) {
-                // Setting the other topic's files aside would restart this partition at offset 0.
-                throw new IOException(e.getMessage() + ". The partition's own directory was replaced: put it back", e);
+                // Renaming the other topic's files as stray would restart this partition at offset 0.
+                throw new IOException(e.getMessage() + ". The partition's own directory was replaced: restore it", e);
             }
             throw e;
         } catch (CorruptLogException e) {
@@ -349,7 +275,7 @@ public final class LogDirectory implements AutoCloseable {
             }
             LOG.log(System.Logger.Level.WARNING, "{0}. It is written again.", e.getMessage());
             disk.deleteIfExists(e.file());
-            log = PartitionLog.open(environment, directory, topicId, config, producerConfig, opening);
+            log = PartitionLog.open(environment, directory, topicId, config, producerConfig, context);
         }
         rejectGaps(partition, log);
         synchronized (this) {
@@ -374,11 +300,11 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** A recovery point without a line in the inventory would count for the next topic of that name, so it goes first. */
+    /** Writes the recovery points first. One without an inventory line would apply to the next topic of that name. */
     private void rewriteInventoryIfDue() throws IOException {
         if (inventory.needsRewrite()) {
             try {
-                recoveryPoints.writeIfAnyRemoved();
+                checkpoints.recoveryPoints().writeIfAnyRemoved();
             } catch (DiskFullException e) {
                 LOG.log(System.Logger.Level.DEBUG, "The inventory is rewritten once the disk has space", e);
                 return;
@@ -388,54 +314,52 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * What a checkpoint says of one log.
+     * The offsets to checkpoint for one log.
      *
-     * @param highWatermark at least so far it was confirmed by all that must
-     * @param truncationCount how often the log had been cut when this was so, see {@link PartitionLog#truncationCount}
+     * @param highWatermark a lower bound of the high watermark
+     * @param truncationCount the value of {@link PartitionLog#truncationCount} when the offsets were read
      */
     public record Checkpoint(long recoveryPoint, long logStartOffset, long highWatermark, long truncationCount) {
-        /** What {@code log} allows to say now; to be asked on its owner. */
+        /** Reads the current offsets of {@code log}. Call it on the log's owner thread. */
         public static Checkpoint of(PartitionLog log, long highWatermark) {
             return new Checkpoint(
                     log.recoveryPoint(), log.view().logStartOffset(), highWatermark, log.truncationCount());
         }
     }
 
-    /** Up to where the partition's log was confirmed at least, when that was last noted; it may have lost its end since. */
+    /** The checkpointed high watermark. It can exceed the log end offset if the log has lost its tail since. */
     public synchronized long highWatermark(TopicPartition partition) {
-        return highWatermarks.get(partition);
+        return checkpoints.highWatermarks().get(partition);
     }
 
     /**
-     * Makes these checkpoints durable; those of other partitions stay, and so does that of a log which was cut since, or in whose
-     * place there is another: what it says of the end is not so any more. Belongs on a pool thread.
+     * Durably updates the checkpoints of these partitions. Skips a log that was truncated or reopened since its offsets
+     * were read. Blocks on the disk.
      */
-    public synchronized void writeCheckpoints(Map<TopicPartition, Checkpoint> checkpoints) throws IOException {
-        checkpoints.forEach((partition, checkpoint) -> {
-            if (wasCutSince(partition, checkpoint.truncationCount())) {
+    public synchronized void writeCheckpoints(Map<TopicPartition, Checkpoint> updates) throws IOException {
+        updates.forEach((partition, checkpoint) -> {
+            if (wasTruncatedSince(partition, checkpoint.truncationCount())) {
                 return;
             }
-            recoveryPoints.put(partition, checkpoint.recoveryPoint());
-            highWatermarks.put(partition, checkpoint.highWatermark());
-            // The checkpoint may be from before the log start was raised; only lower() takes it back.
-            logStarts.raise(partition, checkpoint.logStartOffset());
+            checkpoints.put(partition, checkpoint);
             PartitionLog log = logs.get(partition);
             UUID topicId = inventory.topicId(partition);
             if (log != null && topicId != null) {
                 inventory.put(partition, topicId, log.view().segmentCount());
             }
         });
-        logStarts.write();
-        recoveryPoints.write();
-        highWatermarks.write();
+        checkpoints.write();
         rewriteInventoryIfDue();
         spare.reserve((long) opened.size() * CHECKPOINT_LINE_BYTES);
     }
 
-    /** A cut counts before it lowers the checkpoints: what was still written down from before it is lowered then. */
-    private boolean wasCutSince(TopicPartition partition, long cuts) {
+    /**
+     * A truncation increments the count before it lowers the checkpoints, so it also lowers a write that passed this
+     * check.
+     */
+    private boolean wasTruncatedSince(TopicPartition partition, long truncationCount) {
         PartitionLog log = logs.get(partition);
-        return log != null && log.truncationCount() != cuts;
+        return log != null && log.truncationCount() != truncationCount;
     }
 
     /** Prepares a compaction of one of the directory's logs; see {@link LogCompaction}. */
@@ -444,146 +368,79 @@ public final class LogDirectory implements AutoCloseable {
         return new LogCompaction(environment, input, range, config, offsets, bufferBytes);
     }
 
-    /** Up to where the partition was compacted; 0 if it was not. */
+    /** The offset up to which the partition is compacted, or 0. */
     public synchronized long cleanedUntil(TopicPartition partition) {
-        return cleaned.get(partition);
+        return checkpoints.cleaner().get(partition);
     }
 
-    /** Notes durably up to where a partition is compacted, so that the next compaction goes on from there. */
+    /** Durably records the offset at which the partition's next compaction starts. */
     public synchronized void writeCleanerCheckpoint(TopicPartition partition, long offset) throws IOException {
-        cleaned.put(partition, offset);
-        cleaned.write();
+        checkpoints.cleaner().put(partition, offset);
+        checkpoints.cleaner().write();
     }
 
     /**
-     * Makes these starts durable where they are above what is; those of other partitions stay, and so does that of a log which
-     * was cut since: it may end before the offset now, and the next start would find nothing in it to keep. Only then may
-     * segments below them leave the disk, so there is space spared for this if the disk is full. Belongs on a pool thread.
+     * Durably raises the checkpointed log start offsets. Skips a log that was truncated since, because it may now end
+     * below the offset, and recovery would then empty it. Blocks on the disk.
+     *
+     * <p>Segments may be deleted only after this write, so on a full disk it uses the {@link SpareSpace}.
      */
     public synchronized void raiseLogStarts(List<LogStartUpdate> starts) throws IOException {
         for (LogStartUpdate start : starts) {
-            if (!wasCutSince(start.partition(), start.truncationCount())) {
-                logStarts.raise(start.partition(), start.offset());
+            if (!wasTruncatedSince(start.partition(), start.truncationCount())) {
+                checkpoints.logStarts().raise(start.partition(), start.offset());
             }
         }
         try {
-            logStarts.write();
+            checkpoints.logStarts().write();
         } catch (DiskFullException e) {
             if (!spare.release()) {
                 throw e;
             }
-            logStarts.write();
+            checkpoints.logStarts().write();
         }
     }
 
-    /** Lowers the checkpoints that are above these offsets, durably: one call for many logs that are to be truncated. */
+    /** Durably lowers the checkpoints to these offsets. One call prepares the truncation of many logs. */
     public void lowerCheckpoints(Map<TopicPartition, Long> offsets) throws IOException {
         lowerCheckpoints(offsets, offsets);
     }
 
-    private synchronized void lowerCheckpoints(Map<TopicPartition, Long> points, Map<TopicPartition, Long> starts)
-            throws IOException {
-        recoveryPoints.lower(points);
-        logStarts.lower(starts);
-        cleaned.lower(starts);
-        highWatermarks.lower(starts);
-    }
-
-    /** Says that all logs were closed cleanly by the process with this broker epoch. The last thing before {@link #close()}. */
-    public void markCleanShutdown(long brokerEpoch) throws IOException {
-        String text = "{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}";
-        disk.replace(root.resolve(CLEAN_SHUTDOWN), text.getBytes(StandardCharsets.UTF_8));
+    private synchronized void lowerCheckpoints(
+            Map<TopicPartition, Long> recoveryLimits, Map<TopicPartition, Long> limits) throws IOException {
+        checkpoints.lower(recoveryLimits, limits);
     }
 
     /**
-     * Renames the directory of a partition that the metadata does not know, keeping its topic id in the name, as Kafka does
-     * with strays. Returns where it is now.
+     * Records that the process with this broker epoch closed all logs cleanly. Call it last, before {@link #close()}.
+     */
+    public void markCleanShutdown(long brokerEpoch) throws IOException {
+        CleanShutdownFile.write(disk, root, brokerEpoch);
+    }
+
+    /**
+     * Renames the directory of a partition that the metadata does not know, as Kafka does with strays. Returns the new
+     * path, which contains the topic id.
      */
     public Path renameAsStray(TopicPartition partition) throws IOException {
-        forget(partition);
-        Path directory = root.resolve(partition.directoryName());
-        UUID topicId = PartitionMetadataFile.read(disk, directory);
-        String owner = topicId == null ? "unknown" : Base64Uuid.encode(topicId);
-        Path aside = root.resolve(renamed(partition.directoryName(), "." + owner + LogFiles.STRAY_DIRECTORY));
-        disk.move(directory, aside);
-        caseConflicts.release(partition);
-        disk.syncDirectory(root);
-        return aside;
+        removeState(partition);
+        return directories.renameAsStray(partition);
     }
 
     /**
-     * Removes the directory of a partition whose log is closed, if there is one. Once it is renamed, durably, it counts as
-     * deleted: what a crash leaves of it the next start removes. Belongs on a pool thread.
+     * Deletes a partition's directory if it exists. The log must be closed. If a crash interrupts the deletion after
+     * the durable rename, the next start completes it. Blocks on the disk.
      */
     public void delete(TopicPartition partition) throws IOException {
-        forget(partition);
-        Path directory = root.resolve(partition.directoryName());
-        Path deleted = hasDirectory(partition) ? markDeleted(directory) : null;
-        caseConflicts.release(partition);
-        if (deleted != null) {
-            purge(deleted);
-        }
+        removeState(partition);
+        directories.delete(partition);
     }
 
-    private boolean hasDirectory(TopicPartition partition) throws IOException {
-        return disk.exists(root.resolve(partition.directoryName())) && !caseConflicts.belongsToAnother(partition);
-    }
-
-    /** The next log of that name has nothing to do with these checkpoints. */
-    private synchronized void forget(TopicPartition partition) {
-        recoveryPoints.remove(partition);
-        logStarts.remove(partition);
-        cleaned.remove(partition);
-        highWatermarks.remove(partition);
+    /** Removes the partition's checkpoints, so that a new log of the same name does not inherit them. */
+    private synchronized void removeState(TopicPartition partition) {
+        checkpoints.remove(partition);
         logs.remove(partition);
         inventory.remove(partition);
-    }
-
-    private void purge(Path deletedDirectory) throws IOException {
-        for (String name : disk.list(deletedDirectory)) {
-            disk.deleteIfExists(deletedDirectory.resolve(name));
-        }
-        disk.deleteIfExists(deletedDirectory);
-    }
-
-    private void purgeLeftovers() throws IOException {
-        List<Path> leftovers = new ArrayList<>();
-        Set<String> names = new HashSet<>(disk.list(root));
-        for (MissingLog missing : missingLogs) {
-            // A directory that is still there retains its log start offset.
-            recoveryPoints.remove(missing.partition());
-            cleaned.remove(missing.partition());
-            highWatermarks.remove(missing.partition());
-        }
-        recoveryPoints.retainOnly(names);
-        logStarts.retainOnly(names);
-        cleaned.retainOnly(names);
-        highWatermarks.retainOnly(names);
-        for (String name : names) {
-            if (LogFiles.isDeletedDirectory(name)) {
-                leftovers.add(root.resolve(name));
-            }
-        }
-        for (Path leftover : leftovers) {
-            purge(leftover);
-        }
-    }
-
-    /** Kafka's name for a directory whose partition is deleted: the old name, something unique, and a suffix. */
-    private Path markDeleted(Path directory) throws IOException {
-        String unique = environment.random().uuid().toString().replace("-", "");
-        Path renamed = root.resolve(
-                renamed(String.valueOf(directory.getFileName()), "." + unique + LogFiles.DELETED_DIRECTORY));
-        disk.move(directory, renamed);
-        disk.syncDirectory(root);
-        return renamed;
-    }
-
-    /** With a suffix, and of a long topic's name only the beginning: file systems take 255 bytes, and it has up to 249. */
-    private static String renamed(String directoryName, String suffix) {
-        int partition = directoryName.lastIndexOf('-');
-        int kept = Math.min(partition, NAME_BYTES_MAX - (directoryName.length() - partition) - suffix.length());
-        return directoryName.substring(0, kept) + directoryName.substring(partition) + suffix;
     }
 
     /** Closes the handles that were not used since the last call. May block on the disk. */

@@ -4,9 +4,9 @@ import io.rowlock.log.PartitionLog;
 import io.rowlock.log.TopicPartition;
 
 /**
- * Where a partition's log is to begin.
+ * A new log start offset for a partition.
  *
- * @param offset the first that can be read; the log held it, or ended there, when this was decided
- * @param truncationCount how often the log had been cut then, see {@link PartitionLog#truncationCount}
+ * @param offset the first readable offset; it was within the log, or at its end, when it was chosen
+ * @param truncationCount the value of {@link PartitionLog#truncationCount} at that time
  */
 public record LogStartUpdate(TopicPartition partition, long offset, long truncationCount) {}

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One offset per partition, kept in a file of Kafka's format. Not thread-safe. */
+/** One offset per partition, persisted in a {@link CheckpointFile}. Not thread-safe. */
 final class OffsetCheckpoint {
 
     private final Disk disk;
@@ -19,8 +19,8 @@ final class OffsetCheckpoint {
     private final Map<TopicPartition, Long> offsets;
 
     /**
-     * Those of which the file has an offset that is not theirs any more. It is written before the next log of such a name is
-     * opened, and not for each deleted partition: a topic may have thousands.
+     * The partitions whose line in the file is stale. The file is rewritten before a log of such a name is opened
+     * again. Rewriting it for each deleted partition would be slow for a topic with thousands.
      */
     private final Set<TopicPartition> removed = new HashSet<>();
 
@@ -30,7 +30,7 @@ final class OffsetCheckpoint {
         this.offsets = new HashMap<>(offsets);
     }
 
-    /** Throws {@link CorruptLogException} for a file that is no checkpoint. */
+    /** Throws {@link CorruptLogException} if the file is malformed. */
     static OffsetCheckpoint load(Disk disk, Path file) throws IOException {
         return new OffsetCheckpoint(disk, file, CheckpointFile.read(disk, file));
     }
@@ -39,7 +39,7 @@ final class OffsetCheckpoint {
         return new OffsetCheckpoint(disk, file, Map.of());
     }
 
-    /** 0 where nothing is known. */
+    /** Returns 0 for an unknown partition. */
     long get(TopicPartition partition) {
         return offsets.getOrDefault(partition, 0L);
     }
@@ -62,14 +62,14 @@ final class OffsetCheckpoint {
         offsets.put(partition, offset);
     }
 
-    /** As {@link #put}, unless what is known is higher. */
+    /** Like {@link #put}, but never lowers the offset. */
     void raise(TopicPartition partition, long offset) {
         offsets.merge(partition, offset, Math::max);
     }
 
-    /** Returns once all of it is durable. */
+    /** Writes and syncs the file. */
     void write() throws IOException {
-        // 0 says nothing: with thousands of partitions the file stays small.
+        // 0 is the default. Omitting it keeps the file small with thousands of partitions.
         Map<TopicPartition, Long> known = new HashMap<>(offsets);
         known.values().removeIf(offset -> offset == 0);
         CheckpointFile.write(disk, file, known);
@@ -91,14 +91,14 @@ final class OffsetCheckpoint {
         }
     }
 
-    /** Forgets a partition; on disk at the latest when the next one of its name is {@link #writeIfRemoved prepared for}. */
+    /** Removes a partition. The file is updated by {@link #writeIfRemoved} at the latest. */
     void remove(TopicPartition partition) {
         if (offsets.remove(partition) != null) {
             removed.add(partition);
         }
     }
 
-    /** Forgets the partitions that have none of these directories: a crash came before the file was written without them. */
+    /** Removes the partitions that have no directory. A crash can leave their lines in the file. */
     void retainOnly(Set<String> directoryNames) {
         for (TopicPartition partition : List.copyOf(offsets.keySet())) {
             if (!directoryNames.contains(partition.directoryName())) {
@@ -107,7 +107,7 @@ final class OffsetCheckpoint {
         }
     }
 
-    /** Makes sure that a log of this name finds nothing of an earlier one, also after a crash. */
+    /** Writes the file if it has a stale line for the partition, so that a new log cannot inherit it after a crash. */
     void writeIfRemoved(TopicPartition partition) throws IOException {
         if (removed.contains(partition)) {
             write();

@@ -13,14 +13,16 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A note in the data directory of which page cache its files were written through, and of what was acknowledged while it was only
- * there. Once it is another cache, that may be gone, unless the last process stopped cleanly. It counts what was promised then, whatever
- * a node or a topic is set to since. Thread-safe.
+ * A file that records the current page cache's id and the topics whose records were acknowledged before a sync.
+ * Thread-safe.
+ *
+ * <p>If the id differs at startup and the last shutdown was unclean, those records may be lost. The file reflects the
+ * durability at the time of the acknowledgement, regardless of later config changes.
  */
 final class PageCacheMarker {
 
     static final String FILE = "page-cache-id";
-    /** In the place of topics, which stand below the page cache, one a line. */
+    /** Stands for all topics. The file has the page cache id on its first line, then one topic id per line. */
     private static final String ALL = "*";
 
     private final Disk disk;
@@ -36,10 +38,10 @@ final class PageCacheMarker {
     }
 
     /**
-     * Reads the note before anything is written.
+     * Reads the marker. Call it before anything else is written.
      *
-     * @param nothingToLose whether all that the directory holds is synced: it is new, or was closed cleanly. That is written
-     *     down at once, because what told of it is gone with this start
+     * @param nothingToLose whether the directory is new or was shut down cleanly. The marker is then reset at once,
+     *     because this start removes the evidence
      */
     static PageCacheMarker read(Disk disk, Path root, boolean nothingToLose) throws IOException {
         Path file = root.resolve(FILE);
@@ -81,17 +83,17 @@ final class PageCacheMarker {
         return new UnsyncedTopics(false, topics);
     }
 
-    /** Of which topics earlier processes may have acknowledged what is gone. */
+    /** The topics whose acknowledged records may have been lost with an earlier page cache. */
     UnsyncedTopics possiblyLostTopics() {
         return lost ? unsynced : UnsyncedTopics.NONE;
     }
 
-    /** What is acknowledged and may not be synced, or was once since the last clean stop. */
+    /** The topics that were acknowledged before a sync at any time since the last clean shutdown. */
     UnsyncedTopics unsynced() {
         return unsynced;
     }
 
-    /** Durably adds topics, of which records may be acknowledged unsynced once this returns. */
+    /** Durably adds topics. Their records may be acknowledged before a sync once this returns. */
     synchronized void addUnsynced(UnsyncedTopics topics) throws IOException {
         UnsyncedTopics both = unsynced.union(topics);
         if (!both.equals(unsynced)) {
@@ -99,7 +101,7 @@ final class PageCacheMarker {
         }
     }
 
-    /** The loss has had its consequences, and from now on counts what this page cache holds. */
+    /** Resets the marker to the current page cache, after the cluster has handled the possible loss. */
     synchronized void markLossReported() throws IOException {
         if (lost) {
             write(UnsyncedTopics.NONE);

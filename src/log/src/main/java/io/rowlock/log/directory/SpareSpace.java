@@ -9,15 +9,15 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
- * A file that is there only to take up space, so that a full disk has some for the write that makes room. It is given up
- * for that, and made again when there is room. Whatever a crash leaves of it is good: it has no content that counts, only a
- * length. Not thread-safe.
+ * A file that reserves disk space for the checkpoint write that allows deleting records on a full disk. It is deleted
+ * for that write, and re-created when there is space. Only its length matters, so a crash cannot corrupt it. Not
+ * thread-safe.
  */
 final class SpareSpace {
 
     static final String FILE = "spare-space";
 
-    /** It grows by so much at a time. */
+    /** The file grows in steps of this size. */
     static final int STEP_BYTES = 64 * 1024;
 
     private final Disk disk;
@@ -31,7 +31,7 @@ final class SpareSpace {
         this.file = root.resolve(FILE);
     }
 
-    /** What an earlier process left, and more if there is not enough. */
+    /** Adopts the existing file, and grows it to the minimum size. */
     static SpareSpace open(Disk disk, Path root) throws IOException {
         SpareSpace spare = new SpareSpace(disk, root);
         if (disk.exists(spare.file)) {
@@ -45,7 +45,7 @@ final class SpareSpace {
         return spare;
     }
 
-    /** Sees to it that at least so many bytes are kept, unless the disk has no room for them. Blocks if they are not there. */
+    /** Grows the file to at least {@code wanted} bytes, unless the disk is full. Blocks if it has to grow. */
     void reserve(long wanted) throws IOException {
         long rounded = (wanted + STEP_BYTES - 1) / STEP_BYTES * STEP_BYTES;
         if (bytes >= rounded) {
@@ -59,7 +59,7 @@ final class SpareSpace {
         }
     }
 
-    /** Written, not only made longer: a hole takes up no space. */
+    /** Writes zeros, because a sparse file reserves no space. */
     private void grow(long rounded) throws IOException {
         try (DiskFile open = disk.openOrCreate(file)) {
             for (long at = bytes; at < rounded; at += STEP_BYTES) {
@@ -69,7 +69,7 @@ final class SpareSpace {
         }
     }
 
-    /** What there was room for is left to others. */
+    /** Frees the space that a failed attempt to grow has taken. */
     private void shrinkBack() throws IOException {
         if (bytes == 0) {
             disk.deleteIfExists(file);
@@ -80,7 +80,10 @@ final class SpareSpace {
         }
     }
 
-    /** Frees the space; false if there was none. Synced: a file system may free what was deleted only when that is durable. */
+    /**
+     * Frees the space. Returns false if none was reserved. Syncs the directory, because a file system may free blocks
+     * only after the deletion is durable.
+     */
     boolean release() throws IOException {
         if (bytes == 0) {
             return false;

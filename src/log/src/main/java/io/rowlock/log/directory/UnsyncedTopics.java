@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Topics of which records were acknowledged before they were synced. Immutable.
+ * The topics whose records were acknowledged before they were synced. Immutable.
  *
- * @param all whether any topic may be one of them
- * @param topics those that are known to be
+ * @param all whether this applies to every topic
+ * @param topics the ids of the individual topics
  */
 public record UnsyncedTopics(boolean all, Set<UUID> topics) {
 
@@ -19,7 +19,7 @@ public record UnsyncedTopics(boolean all, Set<UUID> topics) {
         topics = Set.copyOf(topics);
     }
 
-    /** Only this one. */
+    /** Returns a set of one topic. */
     public static UnsyncedTopics of(UUID topic) {
         return new UnsyncedTopics(false, Set.of(topic));
     }

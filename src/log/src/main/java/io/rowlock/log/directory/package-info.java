@@ -1,4 +1,4 @@
-/** TODO */
+/** A node's data directory: its lock, its identity, its checkpoint files and its partition directories. */
 @NullMarked
 package io.rowlock.log.directory;
 

@@ -1,13 +1,13 @@
 package io.rowlock.log.epoch;
 
 /**
- * Where a leader epoch ends in this log (KIP-101, KIP-320).
+ * The end offset of a leader epoch in this log (KIP-101, KIP-320).
  *
- * @param epoch the largest epoch that is not above the one asked for, or -1 if the log cannot say
- * @param endOffset the offset after that epoch's last, or -1
+ * @param epoch the largest epoch at or below the requested one, or -1 if unknown
+ * @param endOffset the offset after that epoch's last record, or -1
  */
 public record EpochEnd(int epoch, long endOffset) {
 
-    /** The log knows nothing of the epoch. */
+    /** The result for an unknown epoch. */
     public static final EpochEnd UNKNOWN = new EpochEnd(-1, -1);
 }

@@ -5,8 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which leader epoch began at which offset (KIP-101). Immutable: each change makes a new one. Epochs and start offsets both
- * grow from entry to entry.
+ * The start offset of each leader epoch (KIP-101). Immutable. Epochs and start offsets are both strictly increasing.
  */
 public final class LeaderEpochs {
 
@@ -47,12 +46,14 @@ public final class LeaderEpochs {
     }
 
     /**
-     * With {@code epoch}, which is not below the latest one, beginning at {@code start}. An epoch that is known already
-     * keeps its earlier start; one that began at or after {@code start} and has no records therefore goes.
+     * Returns a copy in which {@code epoch} begins at {@code start}. The epoch must not be below the latest one. A
+     * known epoch retains its earlier start. Epochs that begin at or after {@code start} have no records and are
+     * removed.
      */
     public LeaderEpochs assign(int epoch, long start) {
         if (epoch < latest()) {
-            throw new IllegalArgumentException("epoch " + epoch + " at " + start + " comes after " + this);
+            throw new IllegalArgumentException(
+                    "epoch " + epoch + " at offset " + start + " is older than the latest of " + this);
         }
         int kept = epochs.length;
         if (kept > 0 && epochs[kept - 1] == epoch && starts[kept - 1] <= start) {
@@ -68,7 +69,7 @@ public final class LeaderEpochs {
         return new LeaderEpochs(newEpochs, newStarts);
     }
 
-    /** So that {@link #epochOf} gives {@code epoch} for {@code offset}; what contradicts that goes. */
+    /** Returns a copy in which {@code offset} belongs to {@code epoch}, without the entries that contradict this. */
     public LeaderEpochs correct(int epoch, long offset) {
         if (epochOf(offset) == epoch) {
             return this;
@@ -80,7 +81,7 @@ public final class LeaderEpochs {
         return before.assign(epoch, offset);
     }
 
-    /** Without the epochs that begin at or after {@code endOffset}. */
+    /** Returns a copy without the epochs that begin at or after {@code endOffset}. */
     public LeaderEpochs truncateFromEnd(long endOffset) {
         int kept = epochs.length;
         while (kept > 0 && starts[kept - 1] >= endOffset) {
@@ -91,7 +92,10 @@ public final class LeaderEpochs {
                 : new LeaderEpochs(Arrays.copyOf(epochs, kept), Arrays.copyOf(starts, kept));
     }
 
-    /** Without the epochs that end at or before {@code startOffset}; the first that is left begins there. */
+    /**
+     * Returns a copy without the epochs that end at or before {@code startOffset}. The first remaining epoch begins
+     * there.
+     */
     public LeaderEpochs truncateFromStart(long startOffset) {
         int first = 0;
         while (first + 1 < epochs.length && starts[first + 1] <= startOffset) {
@@ -106,7 +110,7 @@ public final class LeaderEpochs {
         return new LeaderEpochs(newEpochs, newStarts);
     }
 
-    /** Kafka's answer to OffsetForLeaderEpoch. */
+    /** Computes the OffsetForLeaderEpoch response, as Kafka does. */
     public EpochEnd endOffsetFor(int epoch, long logEndOffset) {
         if (epoch < 0 || isEmpty() || epoch > latest()) {
             return EpochEnd.UNKNOWN;
@@ -129,7 +133,7 @@ public final class LeaderEpochs {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What {@link #encode()} wrote, or null if the text is anything else. */
+    /** Parses the output of {@link #encode()}. Returns null if the text is malformed. */
     public static @Nullable LeaderEpochs decode(byte[] content) {
         String[] lines = new String(content, StandardCharsets.UTF_8).split("\n");
         try {

@@ -1,4 +1,4 @@
-/** TODO */
+/** The leader epoch cache of a log (KIP-101). */
 @NullMarked
 package io.rowlock.log.epoch;
 

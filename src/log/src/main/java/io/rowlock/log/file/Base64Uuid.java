@@ -5,7 +5,7 @@ import java.util.Base64;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Kafka's way to write a UUID into a text file: 22 characters of URL-safe base64. */
+/** Kafka's text form of a UUID: 22 characters of URL-safe base64. */
 public final class Base64Uuid {
 
     private static final int BYTES = 16;

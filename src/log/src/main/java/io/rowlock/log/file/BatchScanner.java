@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps through the batches of a segment's file, reading headers in blocks and whole batches only when asked. Never reads
- * past its limit. For one thread.
+ * Iterates over the batches of a segment file. Reads headers in blocks, and a complete batch only on request. Never
+ * reads past its limit. Not thread-safe.
  */
 public final class BatchScanner {
 
@@ -43,8 +43,8 @@ public final class BatchScanner {
     }
 
     /**
-     * Steps to the next batch; false at the limit, or where the bytes are no whole batch with a plausible header: then
-     * {@link #problem()} says why. Either way {@link #position()} is where the scan stands.
+     * Advances to the next batch. Returns false at the limit, or at an incomplete or invalid batch, which
+     * {@link #problem()} then describes. In both cases {@link #position()} is where the scan stopped.
      */
     public boolean next() throws IOException {
         position = nextPosition;
@@ -65,30 +65,30 @@ public final class BatchScanner {
 
     private @Nullable String readHeader() throws IOException {
         if (limit - position < RecordBatch.HEADER_BYTES || !fillWindow(RecordBatch.HEADER_BYTES)) {
-            return "the file ends within a batch's header";
+            return "the file ends inside a batch header";
         }
         RecordBatch candidate = new RecordBatch(buffer, position - windowStart);
         batch = candidate;
         if (candidate.magic() != RecordBatch.MAGIC) {
-            return "there is no batch of format version 2";
+            return "the magic byte is not 2";
         }
         long size = candidate.batchLength() + (long) RecordBatch.LENGTH_OVERHEAD;
         if (size < RecordBatch.HEADER_BYTES) {
-            return "a batch claims a size of " + size;
+            return "a batch header has the invalid size " + size;
         }
         if (size > limit - position) {
-            return "a batch of " + size + " bytes is cut off after " + (limit - position);
+            return "a batch of " + size + " bytes is incomplete: the file holds only " + (limit - position);
         }
         if (candidate.lastOffsetDelta() < 0
                 || candidate.baseOffset() < minOffset
                 || candidate.nextOffset() < candidate.baseOffset()) {
-            return "a batch claims offsets " + candidate.baseOffset() + " to " + candidate.lastOffset()
-                    + " where at least " + minOffset + " must come";
+            return "a batch has offsets " + candidate.baseOffset() + " to " + candidate.lastOffset()
+                    + ", expected at least " + minOffset;
         }
         return null;
     }
 
-    /** Batches that begin before this offset are a problem; grows by itself from batch to batch. */
+    /** Treats batches that begin below this offset as invalid. The bound advances with each batch. */
     public void expectOffsetsFrom(long offset) {
         minOffset = offset;
     }
@@ -107,7 +107,7 @@ public final class BatchScanner {
         return problem;
     }
 
-    /** Whether the scan stands at a batch. */
+    /** Whether there is a current batch. */
     public boolean hasBatch() {
         return batch != null;
     }
@@ -116,12 +116,12 @@ public final class BatchScanner {
     public RecordBatch batch() {
         RecordBatch current = batch;
         if (current == null) {
-            throw new IllegalStateException("the scan does not stand at a batch");
+            throw new IllegalStateException("the scanner has no current batch");
         }
         return current;
     }
 
-    /** The current batch with all its bytes; valid until the next step. */
+    /** Reads the complete current batch. It is valid until the next call of {@link #next()}. */
     public RecordBatch load() throws IOException {
         int size = nextPosition - position;
         if (!fillWindow(size)) {
@@ -132,7 +132,7 @@ public final class BatchScanner {
         return whole;
     }
 
-    /** Gets {@code length} bytes from the current position on into the window; false if the file is too short. */
+    /** Buffers {@code length} bytes from the current position. Returns false if the file is too short. */
     private boolean fillWindow(int length) throws IOException {
         if (position >= windowStart && position + length <= windowEnd) {
             return true;

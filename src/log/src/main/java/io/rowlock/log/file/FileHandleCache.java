@@ -5,50 +5,52 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds how many segment files have an open handle, whatever the number of partitions. A file that nobody writes, syncs or
- * sends at this moment gives its handle up for another's, one that was not used lately first (second chance). One instance
- * per node. Thread-safe; a lock is taken where a handle is opened or closed, and never where an open one is used.
+ * Limits the number of open segment file handles, regardless of the number of partitions. One instance per node.
+ * Thread-safe. Opening or closing a handle takes a lock; using an open one does not.
  *
- * <p>A file that was written since its last sync must be synced before its handle is closed, and is asked last. Who opens a
- * file to read it, maybe on an event loop, never syncs another: since what is read without a handle is synced itself, its
- * handle is among the next to go. Who opens one to write to it exceeds the bound by a sixteenth before it syncs another for that:
- * meanwhile the syncs of the logs, which need no thread that others wait for, make files fit to be closed.
- *
- * <p>No more are open than the bound and an eighth of it, and one for each thread that uses one at the same moment. Where
- * the process itself has no handles left, whoever needs one syncs and closes a file.
+ * <p>Idle handles are evicted by the second-chance algorithm. A file with unsynced writes must be synced before its
+ * handle is closed, so it is evicted last.
+ * <ul>
+ *   <li>A reader, which may run on an event loop, never syncs another file. The file that it opens is synced already,
+ *       so that handle is among the next to be evicted.
+ *   <li>Writers may exceed the limit by 1/16 before they sync and close another file. Meanwhile the regular background
+ *       syncs make files evictable.
+ *   <li>At most 9/8 of the limit are open, plus one for each thread that is using a handle.
+ *   <li>If the process runs out of file descriptors, any caller syncs and closes a file.
+ * </ul>
  */
 public final class FileHandleCache {
 
-    /** What tools and tests do with. */
+    /** The limit for tools and tests. */
     public static final int DEFAULT_MAX = 1_000;
 
-    /** At how many files to look for one that can be closed without a sync. */
+    /** The number of files to examine when searching for one that needs no sync. */
     private static final int SEARCH_MAX = 32;
 
     private final int max;
 
-    /** Above that, who writes syncs a file to close it. */
+    /** Above this count, a writer syncs a file in order to close it. */
     private final int writersMax;
 
     /**
-     * Above that all files are looked at, and not only a few. The room between the two is for readers: without it each of them would go
-     * through thousands of unsynced files for the one that the reader before has opened.
+     * Above this count, eviction examines all files. The margin above {@link #writersMax} is for readers. Without it,
+     * each reader would search thousands of unsynced files for the one that the previous reader opened.
      */
     private final int hardMax;
 
-    /** Those that may be asked to give up their handle; each knows its place. Guarded by this. */
+    /** The evictable files. Each stores its slot in this list. Guarded by this. */
     private final List<SegmentFile> files = new ArrayList<>();
 
-    /** The place of the file to ask next. Guarded by this. */
+    /** The clock hand: the slot to examine next. Guarded by this. */
     private int hand;
 
-    /** Counts those being opened, and those of deleted files that are still read. Guarded by this. */
+    /** Includes handles that are being opened, and those of deleted files that still have readers. Guarded by this. */
     private int open;
 
     /** @param max at least 1 */
     public FileHandleCache(int max) {
         if (max < 1) {
-            throw new IllegalArgumentException("a node that may open " + max + " files can do nothing");
+            throw new IllegalArgumentException("the open file limit must be at least 1, but is " + max);
         }
         this.max = max;
         this.writersMax = max + max / 16;
@@ -65,7 +67,7 @@ public final class FileHandleCache {
         return open;
     }
 
-    /** Closes what was not used since the last call and can be closed without a sync. May block on the disk. */
+    /** Closes the handles that were unused since the last call and need no sync. May block on the disk. */
     public void closeIdle() {
         List<SegmentFile> all;
         synchronized (this) {
@@ -79,23 +81,23 @@ public final class FileHandleCache {
     }
 
     /**
-     * Counts a handle that is about to be opened, and closes others if it would be one too many.
+     * Counts a handle that is about to be opened, and evicts others if the limit is exceeded.
      *
-     * @param maySync whether it may wait for a file to be synced where there are far too many
+     * @param maySync whether the caller may block on a sync when the limit is exceeded by more than 1/16
      */
     void reserve(boolean maySync) {
         synchronized (this) {
             open++;
         }
         while (open() > max && closeOne(maySync && open() > writersMax)) {
-            // Where others were in use before, there may be more than one too many.
+            // Several evictions may be needed if handles were in use at earlier attempts.
         }
     }
 
     /**
-     * Closes one handle if any can be closed.
+     * Evicts one handle if possible.
      *
-     * @param maySync whether to take one that must be synced before, if there seems to be none else
+     * @param maySync whether to evict an unsynced file if the search finds no other
      */
     boolean closeOne(boolean maySync) {
         for (SegmentFile file = evictionCandidate(maySync); file != null; file = evictionCandidate(maySync)) {
@@ -108,7 +110,7 @@ public final class FileHandleCache {
 
     private synchronized @Nullable SegmentFile evictionCandidate(boolean maySync) {
         SegmentFile unsynced = null;
-        // Twice around: the first may only have taken away everybody's second chance.
+        // Two passes, because the first may only clear the used flags.
         int all = 2 * files.size();
         int steps = maySync || open > hardMax ? all : Math.min(all, SEARCH_MAX);
         for (int i = 0; i < steps && (unsynced == null || i < SEARCH_MAX); i++) {
@@ -124,24 +126,24 @@ public final class FileHandleCache {
         return unsynced;
     }
 
-    /** Takes in a file that was just opened, for which there was made room. */
+    /** Registers a file that was opened after {@link #reserve}. */
     synchronized void onOpened(SegmentFile file) {
         file.setCacheSlot(files.size());
         files.add(file);
     }
 
-    /** The handle for which there was made room was not opened. */
+    /** Undoes {@link #reserve} for a handle that was not opened. */
     synchronized void cancelReservation() {
         open--;
     }
 
-    /** The file's handle is closed. */
+    /** Unregisters a file whose handle was closed. */
     synchronized void onClosed(SegmentFile file) {
         remove(file);
         open--;
     }
 
-    /** The file's handle must stay open until its last user closes it. */
+    /** Exempts the file from eviction. Its last user closes the handle. */
     synchronized void pin(SegmentFile file) {
         remove(file);
     }

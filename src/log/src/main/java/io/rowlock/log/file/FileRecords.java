@@ -9,8 +9,10 @@ import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whole batches in a segment's file. Holds a reference on the file from birth until {@link #release()}, which must be
- * called exactly once; until then the bytes can be read although the log may have deleted the segment. Thread-safe.
+ * A range of complete batches in a segment file. Thread-safe.
+ *
+ * <p>Holds a reference on the file until {@link #release()}, which must be called exactly once. Until then the bytes
+ * stay readable, even if the log deletes the segment.
  */
 public final class FileRecords implements TransferableRecords {
 
@@ -37,9 +39,10 @@ public final class FileRecords implements TransferableRecords {
     }
 
     /**
-     * Sends what remains from byte {@code from} (0 up to {@link #sizeInBytes()}) on; returns the bytes sent, which can be
-     * fewer when a non-blocking target is full. Throws {@link EOFException} if a follower's log was truncated meanwhile: the
-     * connection has promised bytes that are gone, and others may stand in their place.
+     * Sends the bytes starting at {@code from}, which is between 0 and {@link #sizeInBytes()}. Returns the number sent,
+     * which can be smaller if a non-blocking target is full.
+     *
+     * @throws EOFException if the log was truncated meanwhile, so that the bytes are gone or replaced
      */
     @Override
     public long transferTo(long from, WritableByteChannel target) throws IOException {
@@ -56,7 +59,7 @@ public final class FileRecords implements TransferableRecords {
         return sent;
     }
 
-    /** Brings it into the page cache, from where it is sent. Waits for the disk. */
+    /** Loads the range into the page cache, so that sending it does not block. Blocks on the disk. */
     public void readAhead() throws IOException {
         if (file == null) {
             return;
@@ -87,7 +90,7 @@ public final class FileRecords implements TransferableRecords {
         }
     }
 
-    /** Lets go of the file. */
+    /** Releases the file reference. */
     @Override
     public void release() {
         if (file == null) {
@@ -107,6 +110,6 @@ public final class FileRecords implements TransferableRecords {
     }
 
     private EOFException truncated() {
-        return new EOFException("the records at position " + position + " are gone: the file was truncated");
+        return new EOFException("the records at position " + position + " no longer exist: the file was truncated");
     }
 }

@@ -5,7 +5,7 @@ import java.io.Serial;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** A partition's directory belongs to an earlier topic of the same name. */
+/** Thrown when a partition's directory belongs to another topic of the same name. */
 public final class InconsistentTopicIdException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -13,13 +13,13 @@ public final class LogFiles {
     public static final String SNAPSHOT = ".snapshot";
     public static final String EPOCHS = "leader-epoch-checkpoint";
     public static final String METADATA = "partition.metadata";
-    /** A file without content that stands for a sync which failed, see {@link SyncFailureMarker}. */
+    /** An empty file that records a failed sync. See {@link SyncFailureMarker}. */
     public static final String SYNC_FAILED = "sync-failed";
 
     public static final String DELETED_FILE = ".deleted";
-    /** What compaction is writing, of no use yet. */
+    /** The suffix of a file that compaction is still writing. */
     public static final String CLEANED_FILE = ".cleaned";
-    /** What compaction has written and is about to put in the place of other segments. */
+    /** The suffix of a complete compacted file that is about to replace other segments. */
     public static final String SWAP_FILE = ".swap";
 
     public static final String DELETED_DIRECTORY = "-delete";
@@ -62,7 +62,7 @@ public final class LogFiles {
         return path.resolveSibling(path.getFileName() + suffix);
     }
 
-    /** What the names of a segment's files end with when it left the log, the {@code number}th that did. */
+    /** The file name suffix for the log's {@code number}th deleted segment. */
     public static String deletedSuffix(long number) {
         return "." + number + DELETED_FILE;
     }

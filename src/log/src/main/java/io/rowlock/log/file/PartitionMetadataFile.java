@@ -1,7 +1,6 @@
 package io.rowlock.log.file;
 
 import io.rowlock.log.CorruptLogException;
-import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.IOException;
@@ -21,8 +20,8 @@ public final class PartitionMetadataFile {
     private PartitionMetadataFile() {}
 
     /**
-     * Creates directory and file if they are missing, and returns whether they were. They are durable only after {@link #sync},
-     * which the log's first sync does: until then nothing depends on them, and making a thousand logs costs no thousand syncs.
+     * Creates the directory and the file if necessary, and returns whether the file was written. Throws if it has
+     * another topic id. Both become durable with the log's first sync, so creating many logs needs no syncs.
      */
     public static boolean createOrVerify(Disk disk, Path directory, UUID topicId) throws IOException {
         disk.createDirectories(directory);
@@ -42,7 +41,7 @@ public final class PartitionMetadataFile {
 
     /** Makes the file and the directory durable. */
     public static void sync(Disk disk, Path directory) throws IOException {
-        ActiveSegment.sync(disk, directory.resolve(LogFiles.METADATA));
+        SyncFailureMarker.sync(disk, directory.resolve(LogFiles.METADATA));
         disk.syncDirectory(directory);
         Path parent = directory.getParent();
         if (parent != null) {
@@ -54,7 +53,7 @@ public final class PartitionMetadataFile {
         return VERSION_LINE + "\n" + ID_KEY + Base64Uuid.encode(topicId) + "\n";
     }
 
-    /** Whether a crash explains the content: a part of the file, perhaps filled up with zeros. */
+    /** Whether the content is a torn write: a prefix of the file, possibly padded with zeros. */
     private static boolean isTorn(String text) {
         String whole = text(new UUID(0, 0));
         int end = text.indexOf('\0') < 0 ? text.length() : text.indexOf('\0');
@@ -64,7 +63,7 @@ public final class PartitionMetadataFile {
                 && text.substring(end).chars().allMatch(c -> c == 0);
     }
 
-    /** The topic id, or null if there is no such file, or only a part of it: then the log was never synced. */
+    /** Returns the topic id. Null if the file is missing or torn, which means that the log was never synced. */
     public static @Nullable UUID read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(LogFiles.METADATA);
         String text;
@@ -83,6 +82,6 @@ public final class PartitionMetadataFile {
         if (isTorn(text)) {
             return null;
         }
-        throw new CorruptLogException(file, 0, "it does not name a topic id");
+        throw new CorruptLogException(file, 0, "it has no valid topic id");
     }
 }

@@ -15,12 +15,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment's data file, whose handle comes and goes as {@link FileHandleCache} has it, and a count of its users: the log itself,
- * and every slice of it that is being sent. Whoever calls a method of {@link DiskFile} holds a reference. Thread-safe.
+ * A segment's reference-counted data file, whose handle the {@link FileHandleCache} may close and reopen. The log holds
+ * one reference, and so does each slice that is being sent. Callers of {@link DiskFile} methods must hold one.
+ * Thread-safe.
  *
- * <p>A handle that was written through is synced before it is closed. Linux tells of a failed write-back whoever has the
- * file open; who opens it later may hear nothing, because the system forgot the file's state meanwhile, and would take the
- * next sync for good. What a sync could not do is remembered here, and every later sync and write fails.
+ * <p>A handle with unsynced writes is synced before it is closed. Linux reports a failed write-back to open
+ * descriptors, but may forget it once the file is closed, so a later sync would wrongly succeed. After a failed sync,
+ * every later sync and write fails.
  */
 public final class SegmentFile implements DiskFile {
 
@@ -39,21 +40,21 @@ public final class SegmentFile implements DiskFile {
     private boolean created;
     private @Nullable DiskFile handle;
 
-    /** Operations under way on the open handle, or {@link #CLOSED}. Whoever raises it has the handle. */
+    /** The number of operations using the handle, or {@link #CLOSED}. Incrementing it keeps the handle open. */
     private volatile int users = CLOSED;
 
     private volatile int references = 1;
 
-    /** Since {@link #checkIdle()} was last asked. */
+    /** Whether the handle was used since the last {@link #checkIdle()}. */
     private volatile boolean used;
 
-    /** Writes and truncations so far, and how many of them a sync came after. */
+    /** The number of writes and truncations. {@link #syncedWrites} counts those that a sync has covered. */
     private volatile int writes;
 
     private volatile int syncedWrites;
     private volatile @Nullable IOException syncFailure;
 
-    /** From where on the bytes are not those that this log had, or soon will not be. */
+    /** The position from which a truncation has invalidated the bytes, or is about to. */
     private volatile long truncatedAt = Long.MAX_VALUE;
 
     /** Belongs to {@link FileHandleCache}. */
@@ -87,7 +88,7 @@ public final class SegmentFile implements DiskFile {
         return path;
     }
 
-    /** Nothing is written to it any more. */
+    /** Makes the file read-only. */
     public synchronized void seal() {
         writable = false;
     }
@@ -98,7 +99,7 @@ public final class SegmentFile implements DiskFile {
         releaseHandle();
     }
 
-    /** Takes part in the use of the file; false if its last user has let go already. */
+    /** Adds a reference. Returns false if the last one was already released. */
     public boolean tryRetain() {
         int count = references;
         while (count > 0) {
@@ -110,12 +111,12 @@ public final class SegmentFile implements DiskFile {
         return false;
     }
 
-    /** Whether somebody else than the log itself uses the file. */
+    /** Whether there are references besides the log's own. */
     public boolean isShared() {
         return references > 1;
     }
 
-    /** Lets go of the file; the last one closes it. */
+    /** Releases a reference. The last release closes the file. */
     public void release() throws IOException {
         int left = (int) REFERENCES.getAndAdd(this, -1) - 1;
         if (left < 0) {
@@ -127,8 +128,8 @@ public final class SegmentFile implements DiskFile {
     }
 
     /**
-     * What the log does instead of {@link #release()} before the file's name goes to another file or to none: whoever reads it
-     * still goes on with an open handle, since the name would no longer lead there.
+     * Releases the log's reference before the file is deleted or its name is reused. If readers remain, the handle is
+     * pinned open, because the path will no longer lead to this file.
      */
     public void retire() throws IOException {
         if (REFERENCES.compareAndSet(this, 1, 0)) {
@@ -143,12 +144,15 @@ public final class SegmentFile implements DiskFile {
         }
     }
 
-    /** To be called before the log's end is cut off there, for those who still read the file: other bytes may follow in its place. */
+    /**
+     * Tells current readers that the file is about to be truncated at {@code position}. Later appends may reuse that
+     * range.
+     */
     public void markTruncatedAt(long position) {
         truncatedAt = position;
     }
 
-    /** Whether the bytes before {@code end} are still those that were there when the log showed them. */
+    /** Whether no truncation has affected the bytes before {@code end}. */
     boolean isIntactUpTo(long end) {
         return end <= truncatedAt;
     }
@@ -157,7 +161,7 @@ public final class SegmentFile implements DiskFile {
         return disk.lastModifiedMillis(path);
     }
 
-    /** Renames the file; an open handle stays good. */
+    /** Renames the file. An open handle stays valid. */
     public synchronized void moveTo(Path newPath) throws IOException {
         disk.move(path, newPath);
         path = newPath;
@@ -243,7 +247,10 @@ public final class SegmentFile implements DiskFile {
         release();
     }
 
-    /** Counted after the write and before {@link #releaseHandle()}: a sync beside it does not cover it, and nobody closes between. */
+    /**
+     * Call after the write and before {@link #releaseHandle()}. A concurrent sync then does not count as covering the
+     * write, and the handle cannot be evicted in between.
+     */
     private void countWrite() {
         WRITES.getAndAdd(this, 1);
     }
@@ -259,7 +266,7 @@ public final class SegmentFile implements DiskFile {
         syncedWrites = covered;
     }
 
-    /** For who has the handle: until then somebody else may close it, and fail to sync it before. */
+    /** Call while holding the handle. Before that, an eviction could still fail to sync the file. */
     private void requireNoFailedSync() throws IOException {
         IOException failure = syncFailure;
         if (failure != null) {
@@ -268,9 +275,10 @@ public final class SegmentFile implements DiskFile {
     }
 
     /**
-     * The handle, which stays open until {@link #releaseHandle()}.
+     * Returns the handle, which stays open until {@link #releaseHandle()}.
      *
-     * @param maySync whether another file may be synced to make room for this one: not by who reads, maybe on an event loop
+     * @param maySync whether another file may be synced to free a handle; false for readers, which may run on an event
+     *     loop
      */
     private DiskFile acquireHandle(boolean maySync) throws IOException {
         int count = users;
@@ -332,7 +340,7 @@ public final class SegmentFile implements DiskFile {
                 return opened;
             }
         } catch (TooManyOpenFilesException e) {
-            // Connections and other files took what was left for this. Those that are in use will not last.
+            // Connections and other files have used up the descriptors. Evict a handle and retry.
             if (!fileHandles.closeOne(true)) {
                 throw e;
             }
@@ -345,7 +353,7 @@ public final class SegmentFile implements DiskFile {
             return disk.openForRead(path);
         }
         if (created && !disk.exists(path)) {
-            // An empty file in its place would hide that somebody took it away.
+            // Creating an empty file would hide that the original was removed.
             throw new NoSuchFileException(path.toString());
         }
         DiskFile opened = disk.openOrCreate(path);
@@ -353,12 +361,12 @@ public final class SegmentFile implements DiskFile {
         return opened;
     }
 
-    /** Whether it has a handle at this moment. */
+    /** Whether the handle is open. */
     public boolean isOpen() {
         return users != CLOSED;
     }
 
-    /** Whether nobody uses the handle now, or has since this was last asked. */
+    /** Whether the handle is unused now and was unused since the last call. Clears the used flag. */
     boolean checkIdle() {
         if (users != 0) {
             return false;
@@ -370,15 +378,17 @@ public final class SegmentFile implements DiskFile {
         return true;
     }
 
-    /** Whether closing it takes a sync. A second one, after one that failed, could not tell anything. */
+    /**
+     * Whether the file must be synced before it is closed. False after a failed sync, because a retry proves nothing.
+     */
     public boolean isUnsynced() {
         return writes != syncedWrites && syncFailure == null;
     }
 
     /**
-     * Closes the handle unless it is in use; syncs it before if it must be. Returns whether it closed it.
+     * Closes the handle unless it is in use, and syncs it first if necessary. Returns whether it was closed.
      *
-     * @param maySync if not, a handle that must be synced stays open
+     * @param maySync if false, a handle with unsynced writes stays open
      */
     public synchronized boolean tryClose(boolean maySync) {
         if (!USERS.compareAndSet(this, 0, CLOSED)) {
@@ -397,7 +407,7 @@ public final class SegmentFile implements DiskFile {
         return true;
     }
 
-    /** What fails here the log hears of with its next write or sync. */
+    /** A failure here is thrown by the next write or sync. */
     private void closeSafely(DiskFile open) {
         try (open) {
             if (isUnsynced()) {
@@ -418,7 +428,7 @@ public final class SegmentFile implements DiskFile {
         }
     }
 
-    /** For {@link FileHandleCache}: where it keeps this file, or -1. */
+    /** The file's slot in the {@link FileHandleCache}, or -1. */
     int cacheSlot() {
         return cacheSlot;
     }

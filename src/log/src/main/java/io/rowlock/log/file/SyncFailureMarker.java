@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Failed syncs of a log's files, for the process that opens the log next. What could not be written counts as written from then
- * on: the page cache goes on to show it, and the next sync succeeds without it. So a mark is left beside the files, and where it
- * is found they are written anew.
+ * Records a failed sync for the process that opens the log next.
  *
- * <p>The mark has to last no longer than the page cache: a machine that starts anew shows what is on the disk. So it is worth
- * something although that disk may not take it.
+ * <p>After a failed sync the kernel treats the affected pages as clean. Reads still return them, and the next sync
+ * succeeds without writing them. So a marker file is left in the partition's directory, and recovery rewrites the files
+ * when it finds one.
+ *
+ * <p>The marker only has to last as long as the page cache, because after a reboot reads show what is on disk. It
+ * therefore helps even if the failing disk never stores it.
  */
 public final class SyncFailureMarker {
 
@@ -23,7 +25,7 @@ public final class SyncFailureMarker {
 
     private SyncFailureMarker() {}
 
-    /** Syncs {@code open}, which is {@code file} of a log. Where that fails, the mark is there before anybody hears of it. */
+    /** Syncs {@code open}, a handle of {@code file}. On failure, creates the marker before it throws. */
     public static void sync(Disk disk, Path file, DiskFile open) throws IOException {
         try {
             open.sync();
@@ -31,10 +33,17 @@ public final class SyncFailureMarker {
             try {
                 mark(disk, file.resolveSibling(LogFiles.SYNC_FAILED));
             } catch (IOException unmarked) {
-                // The cluster hears that the replica is offline, and its node doubts the log for that, too.
+                // The replica is reported offline, and that also makes the node mark the log at its next start.
                 e.addSuppressed(unmarked);
             }
             throw e;
+        }
+    }
+
+    /** Opens and syncs {@code file}. On failure, creates the marker before it throws. */
+    public static void sync(Disk disk, Path file) throws IOException {
+        try (DiskFile open = disk.openForRead(file)) {
+            sync(disk, file, open);
         }
     }
 
@@ -43,10 +52,11 @@ public final class SyncFailureMarker {
     }
 
     /**
-     * Writes anew what was not synced for certain, and returns when it is on disk. To be called before the log is read.
+     * Rewrites and syncs every file that may be unsynced, then removes the marker. Call it before the log is read.
      *
-     * @param bases of all segments, in order
-     * @param recoveryPoint below it everything was synced; but the disk may have lost all of a block that was written to again
+     * @param bases the base offsets of all segments, ascending
+     * @param recoveryPoint everything below it was synced, but the disk may have lost a whole block that was written
+     *     again
      */
     public static void rewriteUnsyncedFiles(Disk disk, Path directory, List<Long> bases, long recoveryPoint)
             throws IOException {
@@ -64,7 +74,7 @@ public final class SyncFailureMarker {
         disk.deleteIfExists(directory.resolve(LogFiles.SYNC_FAILED));
         LOG.log(
                 System.Logger.Level.WARNING,
-                "{0}: a sync failed before the last stop. What it may have lost was written anew, {1} bytes.",
+                "{0}: a sync failed before the last shutdown. Rewrote {1} bytes that may not have reached the disk.",
                 directory,
                 Long.toString(bytes));
     }
@@ -80,7 +90,7 @@ public final class SyncFailureMarker {
                 file.write(position, block.flip());
                 position += read;
             }
-            // The disk may have more, where a cut is what it did not take.
+            // The file may be longer on disk if the lost operation was a truncation.
             file.truncate(position);
             file.sync();
             return position;

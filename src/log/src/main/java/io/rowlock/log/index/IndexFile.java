@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Entries of a closed segment's index file, read page by page. For one look-up by one thread. */
+/** An index file that is read page by page, for a single lookup. Not thread-safe. */
 public abstract class IndexFile implements Closeable {
 
     private static final int ENTRIES_PER_PAGE = 256;
@@ -20,7 +20,7 @@ public abstract class IndexFile implements Closeable {
     private final ByteBuffer page;
     private int pageFirst = -1;
 
-    /** A missing file counts as an empty index: it only makes the look-up slower. */
+    /** A missing file counts as an empty index, which only makes the lookup slower. */
     private IndexFile(Disk disk, Path path, int entryBytes) throws IOException {
         this.entryBytes = entryBytes;
         file = openIfExists(disk, path);

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads index files at start, and keeps of them what can be trusted. */
+/** Reads a segment's index files at startup, and retains the entries that can be trusted. */
 public final class IndexLoader {
 
     private IndexLoader() {}
@@ -35,8 +35,8 @@ public final class IndexLoader {
     }
 
     /**
-     * Loads what the index files say of offsets below {@code trustedOffset} and positions below {@code size}. Nothing, if one
-     * of the two is missing: then they are made anew from the log.
+     * Loads the entries with offsets below {@code trustedOffset} and positions below {@code size}. Returns none if
+     * either file is missing, so that both are rebuilt from the log.
      */
     public static Entries load(Disk disk, Path directory, long baseOffset, int size, long trustedOffset)
             throws IOException {

@@ -3,8 +3,8 @@ package io.rowlock.log.index;
 import java.io.IOException;
 
 /**
- * A segment's sparse index from offsets to positions: entry i says that the batch at {@code position(i)} ends with
- * {@code baseOffset + relativeOffset(i)}, as Kafka has it. Both grow from entry to entry.
+ * A segment's sparse index from offsets to file positions. As in Kafka, entry i means that the batch at
+ * {@code position(i)} ends with offset {@code baseOffset + relativeOffset(i)}. Both values are strictly increasing.
  */
 public interface OffsetIndex {
 

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The offset index of the active segment in memory. The owner appends; a reader uses a {@link Snapshot}, whose entries are
- * never written again: growing and cutting copy the array.
+ * The in-memory offset index of the active segment. The owner thread appends. Readers use a {@link Snapshot}, whose
+ * entries never change, because growing and truncating copy the array.
  */
 public final class OffsetIndexEntries {
 
@@ -18,10 +18,10 @@ public final class OffsetIndexEntries {
     /** How many of the first entries are only in the file. */
     private int spilled;
 
-    /** Of entries in memory. */
+    /** The number of entries in memory. */
     private int count;
 
-    /** Of all entries. */
+    /** The number of entries, including spilled ones. */
     public int count() {
         return spilled + count;
     }
@@ -31,7 +31,7 @@ public final class OffsetIndexEntries {
         return entries.length > 0;
     }
 
-    /** Leaves all entries to the file, which must have them. */
+    /** Drops the entries from memory. They must already be in the file. */
     public void spill() {
         spilled += count;
         entries = NONE;
@@ -48,7 +48,7 @@ public final class OffsetIndexEntries {
         count++;
     }
 
-    /** Forgets all but the first {@code newCount} entries. */
+    /** Retains only the first {@code newCount} entries. */
     void truncate(int newCount) {
         entries = Arrays.copyOf(entries, newCount * 2);
         count = newCount;
@@ -66,7 +66,7 @@ public final class OffsetIndexEntries {
         return entries[entry * 2 + 1];
     }
 
-    /** The file's bytes of the entries from {@code from} on, which are in memory. */
+    /** Encodes the entries starting at {@code from}, which must be in memory. */
     public ByteBuffer encode(int from) {
         int first = from - spilled;
         ByteBuffer bytes = ByteBuffer.allocate((count - first) * OffsetIndex.ENTRY_BYTES);
@@ -76,19 +76,19 @@ public final class OffsetIndexEntries {
         return bytes.flip();
     }
 
-    /** What a reader sees. */
+    /** An immutable view for readers. */
     public static final class Snapshot implements OffsetIndex {
         private final int[] entries;
         private final int count;
         private final int spilled;
 
-        private Snapshot(int[] entries, int count, int released) {
+        private Snapshot(int[] entries, int count, int spilled) {
             this.entries = entries;
             this.count = count;
-            this.spilled = released;
+            this.spilled = spilled;
         }
 
-        /** How many entries, before those that this has, are only in the file. */
+        /** The number of earlier entries that are only in the file. */
         public int spilled() {
             return spilled;
         }

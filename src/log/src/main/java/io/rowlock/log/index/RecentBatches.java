@@ -3,8 +3,8 @@ package io.rowlock.log.index;
 import java.util.Arrays;
 
 /**
- * Where the last few hundred batches of the active segment begin, so that readers at the end of the log need no look at the
- * file. The owner appends; readers use {@link Snapshot}s, whose entries are never written again.
+ * The positions of the active segment's last few hundred batches, so that tail reads need no file access. The owner
+ * thread appends. Readers use a {@link Snapshot}, whose entries never change.
  */
 public final class RecentBatches {
 
@@ -18,7 +18,7 @@ public final class RecentBatches {
 
     private int count;
 
-    /** From where on offsets belong to the first entry or a later one. */
+    /** The lowest relative offset that the entries cover. */
     private int firstOffset;
 
     public void append(int relativeBaseOffset, int relativeLastOffset, int position) {
@@ -35,7 +35,7 @@ public final class RecentBatches {
         count++;
     }
 
-    /** Grows up to the bound; from there on a fresh array starts with the newer half. */
+    /** Grows the array up to the limit. At the limit, copies the newer half into a new array. */
     private void makeRoom() {
         if (count < MAX_ENTRIES) {
             entries = Arrays.copyOf(entries, Math.max(INITIAL_INTS, entries.length * 2));
@@ -50,7 +50,7 @@ public final class RecentBatches {
         count = kept;
     }
 
-    /** Forgets everything, and leaves to readers what they hold. */
+    /** Removes all entries. Existing snapshots are unaffected. */
     public void clear() {
         entries = NONE;
         count = 0;
@@ -60,7 +60,7 @@ public final class RecentBatches {
         return new Snapshot(entries, count, firstOffset);
     }
 
-    /** What a reader sees; the batch after the last entry begins at the segment's published end. */
+    /** An immutable view for readers. The batch after the last entry begins at the segment's published end. */
     public static final class Snapshot {
         private final int[] entries;
         private final int count;

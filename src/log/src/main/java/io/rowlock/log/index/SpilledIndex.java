@@ -1,12 +1,11 @@
 package io.rowlock.log.index;
 
-import io.rowlock.log.segment.ActiveSegment;
 import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * The indexes of an active segment of which only the newest entries are in memory: look-ups there first, and before them in
- * the files. For one look-up by one thread.
+ * An index of the active segment whose older entries are only in the file and whose newer entries are in memory. Serves
+ * a single lookup. Not thread-safe.
  */
 public final class SpilledIndex {
 
@@ -18,8 +17,8 @@ public final class SpilledIndex {
         private final int inFile;
         private final OffsetIndexEntries.Snapshot newest;
 
-        public Offsets(ActiveSegment segment, OffsetIndexEntries.Snapshot newest) throws IOException {
-            this.file = segment.openIndex();
+        public Offsets(IndexFile.Offsets file, OffsetIndexEntries.Snapshot newest) {
+            this.file = file;
             this.inFile = Math.min(newest.spilled(), file.count());
             this.newest = newest;
         }
@@ -51,8 +50,8 @@ public final class SpilledIndex {
         private final int inFile;
         private final TimeIndexEntries.Snapshot newest;
 
-        public Times(ActiveSegment segment, TimeIndexEntries.Snapshot newest) throws IOException {
-            this.file = segment.openTimeIndex();
+        public Times(IndexFile.Times file, TimeIndexEntries.Snapshot newest) {
+            this.file = file;
             this.inFile = Math.min(newest.spilled(), file.count());
             this.newest = newest;
         }

@@ -3,8 +3,8 @@ package io.rowlock.log.index;
 import java.io.IOException;
 
 /**
- * A segment's sparse index from timestamps to offsets: entry i says that no batch up to {@code baseOffset +
- * relativeOffset(i)} is later than {@code timestamp(i)}, which is that of the batch ending there. Both grow.
+ * A segment's sparse index from timestamps to offsets. Entry i means that the batch ending at {@code baseOffset +
+ * relativeOffset(i)} has {@code timestamp(i)}, and no earlier batch has a later one. Both values are increasing.
  */
 public interface TimeIndex {
 
@@ -16,7 +16,7 @@ public interface TimeIndex {
 
     int relativeOffset(int entry) throws IOException;
 
-    /** What is true of the first entries only, if of any. */
+    /** A predicate that holds for a prefix of the entries, which may be empty. */
     @FunctionalInterface
     interface Condition {
         boolean holds(int entry) throws IOException;

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The time index of the active segment in memory. The owner appends; readers use {@link Snapshot}s, as with
+ * The in-memory time index of the active segment. The owner thread appends. Readers use a {@link Snapshot}, as with
  * {@link OffsetIndexEntries}.
  */
 public final class TimeIndexEntries {
@@ -20,10 +20,10 @@ public final class TimeIndexEntries {
 
     private long lastSpilledTimestamp = -1;
 
-    /** Of entries in memory. */
+    /** The number of entries in memory. */
     private int count;
 
-    /** Of all entries. */
+    /** The number of entries, including spilled ones. */
     public int count() {
         return spilled + count;
     }
@@ -33,7 +33,7 @@ public final class TimeIndexEntries {
         return timestamps.length > 0;
     }
 
-    /** Leaves all entries to the file, which must have them. */
+    /** Drops the entries from memory. They must already be in the file. */
     public void spill() {
         lastSpilledTimestamp = lastTimestamp();
         spilled += count;
@@ -79,7 +79,7 @@ public final class TimeIndexEntries {
         return new Snapshot(timestamps, relativeOffsets, count, spilled);
     }
 
-    /** The file's bytes of the entries from {@code from} on, which are in memory. */
+    /** Encodes the entries starting at {@code from}, which must be in memory. */
     public ByteBuffer encode(int from) {
         int first = from - spilled;
         ByteBuffer bytes = ByteBuffer.allocate((count - first) * TimeIndex.ENTRY_BYTES);
@@ -89,21 +89,21 @@ public final class TimeIndexEntries {
         return bytes.flip();
     }
 
-    /** What a reader sees. */
+    /** An immutable view for readers. */
     public static final class Snapshot implements TimeIndex {
         private final long[] timestamps;
         private final int[] relativeOffsets;
         private final int count;
         private final int spilled;
 
-        private Snapshot(long[] timestamps, int[] relativeOffsets, int count, int released) {
+        private Snapshot(long[] timestamps, int[] relativeOffsets, int count, int spilled) {
             this.timestamps = timestamps;
             this.relativeOffsets = relativeOffsets;
             this.count = count;
-            this.spilled = released;
+            this.spilled = spilled;
         }
 
-        /** How many entries, before those that this has, are only in the file. */
+        /** The number of earlier entries that are only in the file. */
         public int spilled() {
             return spilled;
         }

@@ -4,19 +4,19 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One idempotent producer: its epoch and its last five batches, as Kafka remembers them (KIP-98). */
+/** The state of one idempotent producer: its epoch and, as in Kafka, its last 5 batches (KIP-98). */
 public final class ProducerEntry {
 
     public static final int MAX_BATCHES = 5;
     static final int NO_SEQUENCE = -1;
 
-    /** A batch that stands in the log or is staged. */
+    /** A written or staged batch. */
     record AppendedBatch(int lastSequence, long lastOffset, int offsetDelta, long timestamp) {
         long firstOffset() {
             return lastOffset - offsetDelta;
         }
 
-        /** Sequences go from {@link Integer#MAX_VALUE} on to 0. */
+        /** Sequences wrap from {@link Integer#MAX_VALUE} to 0. */
         int firstSequence() {
             return lastSequence == NO_SEQUENCE ? NO_SEQUENCE : (lastSequence - offsetDelta) & Integer.MAX_VALUE;
         }
@@ -42,7 +42,7 @@ public final class ProducerEntry {
         return coordinatorEpoch;
     }
 
-    /** When the producer was last heard of, by the wall clock in milliseconds. */
+    /** The wall-clock time of the producer's last append, in milliseconds. */
     long lastTimestamp() {
         return lastTimestamp;
     }
@@ -62,16 +62,16 @@ public final class ProducerEntry {
         return count == 0 ? null : batches[count - 1];
     }
 
-    /** What is remembered besides the last batch, the oldest first. */
+    /** The batches before the last one, oldest first. */
     List<AppendedBatch> earlierBatches() {
         return Arrays.asList(batches).subList(0, Math.max(0, count - 1));
     }
 
-    /** Remembers batches from before the last one, the oldest first, as far as there is room. */
+    /** Inserts earlier batches, oldest first, before the entry's only batch. */
     void prependBatches(List<AppendedBatch> earlier) {
         AppendedBatch last = lastBatch();
         if (count != 1 || last == null || earlier.size() >= MAX_BATCHES) {
-            throw new IllegalArgumentException(count + " batches, and " + earlier.size() + " before them");
+            throw new IllegalArgumentException("cannot prepend " + earlier.size() + " batches to " + count);
         }
         count = 0;
         for (AppendedBatch batch : earlier) {
@@ -80,7 +80,7 @@ public final class ProducerEntry {
         batches[count++] = last;
     }
 
-    /** The remembered batch of the same epoch with the same sequences, or null. */
+    /** Returns the cached batch with the same epoch and sequences, or null. */
     @Nullable
     AppendedBatch findDuplicate(short batchEpoch, int firstSequence, int lastSequence) {
         if (batchEpoch != epoch) {

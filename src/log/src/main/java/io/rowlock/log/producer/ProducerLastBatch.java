@@ -1,9 +1,9 @@
 package io.rowlock.log.producer;
 
 /**
- * What must stay in the log of an active producer.
+ * Identifies the batch of an active producer that compaction must retain.
  *
- * @param lastDataOffset where its last batch of records ends, which carries its last sequence; -1 if there is none
- * @param epoch its epoch
+ * @param lastDataOffset the last offset of its last data batch, which carries its last sequence; -1 if there is none
+ * @param epoch the producer epoch
  */
 public record ProducerLastBatch(long lastDataOffset, short epoch) {}

@@ -11,9 +11,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@code .snapshot} file in Kafka's format (version 1): of each producer its last batch, under one checksum. Behind what Kafka
- * reads, and under the same checksum, stand the batches before the last: without them a producer that repeats one of them after
- * a crash would be refused, and Kafka's producers answer that refusal by sending it once more as something new.
+ * Encodes and decodes {@code .snapshot} files in Kafka's format, version 1: the last batch of each producer, under one
+ * checksum.
+ *
+ * <p>Each producer's earlier batches follow the part that Kafka reads, under the same checksum. Without them, a retry
+ * of such a batch after a crash would be rejected, and Kafka's producer would resend it as a new batch.
  */
 public final class ProducerSnapshot {
 
@@ -55,7 +57,7 @@ public final class ProducerSnapshot {
         }
     }
 
-    /** What {@link #encode} or Kafka wrote, or null if the bytes are torn, of another version or otherwise wrong. */
+    /** Parses a snapshot of Rowlock or Kafka. Returns null if it is torn, malformed or of another version. */
     public static @Nullable Map<Long, ProducerEntry> decode(byte[] content) {
         ByteBuffer bytes = ByteBuffer.wrap(content);
         if (content.length < HEADER_BYTES || bytes.getShort() != VERSION || bytes.getInt() != crcOf(content)) {

@@ -15,31 +15,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log remembers of idempotent producers, so that a repeated batch is answered and a gap refused (KIP-98, KIP-360).
- * Belongs to the partition's owner.
+ * The idempotent producers of one log. Detects duplicate batches and rejects sequence gaps (KIP-98, KIP-360). Confined
+ * to the partition's owner thread.
  */
 public final class ProducerState {
 
     private static final float LOAD_FACTOR = 0.75f;
     private static final int REJECTED_PRODUCERS_MAX = 10_000;
-    /** No client has more under way, since no broker remembers more of a producer. */
+    /** The most batches that a client has in flight, because brokers cache no more per producer. */
     private static final int REJECTED_PER_PRODUCER_MAX = 5;
 
     private record FirstBatch(short epoch, int sequence) {}
 
     private final ProducerStateConfig config;
 
-    /** In the order of the last append, so that the bound takes the one that wrote longest ago. */
+    /** In access order, so that the size limit evicts the least recently active producer. */
     private final LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>(4, LOAD_FACTOR, true);
 
-    /** Batches by producers that were not known, those that came last at the end; see {@link #checkUnknownProducer}. */
+    /** The rejected batches of unknown producers, most recent last. See {@link #checkUnknownProducer}. */
     private final LinkedHashMap<Long, Deque<FirstBatch>> rejectedOnce = new LinkedHashMap<>(0);
 
     public ProducerState(ProducerStateConfig config) {
         this.config = config;
     }
 
-    /** Where a client's batch is already; null if it is not among the last ones of its producer. */
+    /** Returns the offsets of the batch if it is among its producer's cached batches, otherwise null. */
     public StageResult.@Nullable Duplicate findDuplicate(RecordBatch batch) {
         ProducerEntry entry = producers.get(batch.producerId());
         AppendedBatch known = entry == null
@@ -50,7 +50,7 @@ public final class ProducerState {
                 : new StageResult.Duplicate(known.firstOffset(), known.lastOffset(), known.timestamp());
     }
 
-    /** Null if the batch may be appended; otherwise the duplicate or the refusal to answer with. */
+    /** Returns null if the batch may be appended, otherwise the duplicate or the rejection. */
     public @Nullable StageResult check(RecordBatch batch, AppendOrigin origin) {
         ProducerEntry entry = producers.get(batch.producerId());
         if (entry == null) {
@@ -66,37 +66,41 @@ public final class ProducerState {
         if (epoch < entry.epoch()) {
             return new StageResult.Rejected(
                     ErrorCode.INVALID_PRODUCER_EPOCH,
-                    "producer " + batch.producerId() + " has epoch " + entry.epoch() + ", the batch " + epoch);
+                    "producer " + batch.producerId() + " has epoch " + entry.epoch()
+                            + ", but the batch has the older epoch " + epoch);
         }
         return origin == AppendOrigin.CLIENT ? checkSequence(entry, batch) : null;
     }
 
     /**
-     * A producer begins with sequence 0. If another batch comes first, the one before may have been refused, such as while the leader
-     * changed, and is on its way again: taken now, this one would shut it out for ever (KAFKA-14359). So it is refused once, upon which clients send
-     * all again in order. Who was forgotten, or goes on with a topic that was made anew, comes with the same batch again.
+     * Rejects an unknown producer's batch once if its sequence is not 0.
+     *
+     * <p>An earlier batch may have been rejected, for example during a leader change, and may be in flight again.
+     * Accepting the later batch first would block that one forever (KAFKA-14359). After the rejection, clients resend
+     * all batches in order. A producer that expired, or whose topic was re-created, resends the same batch, which is
+     * then accepted.
      */
     private @Nullable StageResult checkUnknownProducer(RecordBatch batch) {
         long producerId = batch.producerId();
         FirstBatch first = new FirstBatch(batch.producerEpoch(), batch.baseSequence());
-        Deque<FirstBatch> refused = rejectedOnce.remove(producerId);
-        if (first.sequence() == 0 || (refused != null && refused.contains(first))) {
+        Deque<FirstBatch> rejected = rejectedOnce.remove(producerId);
+        if (first.sequence() == 0 || (rejected != null && rejected.contains(first))) {
             return null;
         }
-        if (refused == null) {
-            refused = new ArrayDeque<>(REJECTED_PER_PRODUCER_MAX);
-        } else if (refused.size() == REJECTED_PER_PRODUCER_MAX) {
-            refused.removeFirst();
+        if (rejected == null) {
+            rejected = new ArrayDeque<>(REJECTED_PER_PRODUCER_MAX);
+        } else if (rejected.size() == REJECTED_PER_PRODUCER_MAX) {
+            rejected.removeFirst();
         }
-        refused.addLast(first);
+        rejected.addLast(first);
         if (rejectedOnce.size() == REJECTED_PRODUCERS_MAX) {
             rejectedOnce.remove(rejectedOnce.keySet().iterator().next());
         }
-        rejectedOnce.put(producerId, refused);
+        rejectedOnce.put(producerId, rejected);
         return new StageResult.Rejected(
                 ErrorCode.NOT_LEADER_OR_FOLLOWER,
-                "producer " + producerId + " is not known here and begins with sequence " + first.sequence()
-                        + ": what it wrote before may still come");
+                "producer " + producerId + " is unknown and starts with sequence " + first.sequence()
+                        + "; its earlier batches may still be in flight, so retry in order");
     }
 
     private static @Nullable StageResult checkSequence(ProducerEntry entry, RecordBatch batch) {
@@ -113,11 +117,11 @@ public final class ProducerState {
                 : new StageResult.Rejected(
                         ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                         "producer " + batch.producerId() + " with epoch " + entry.epoch() + " is at sequence "
-                                + entry.lastSequence() + ", the batch has epoch " + batch.producerEpoch()
-                                + " and begins with " + first);
+                                + entry.lastSequence() + ", but the batch has epoch " + batch.producerEpoch()
+                                + " and first sequence " + first);
     }
 
-    /** Takes in a batch whose offsets are assigned; {@code nowMillis} is when it was appended, as far as is known. */
+    /** Records a batch whose offsets are assigned. {@code nowMillis} is the best known time of the append. */
     public void append(RecordBatch batch, long nowMillis) {
         if (!batch.hasProducerId()) {
             return;
@@ -142,7 +146,7 @@ public final class ProducerState {
         }
     }
 
-    /** Forgets producers without an open transaction that were not heard of for the configured time. */
+    /** Removes the expired producers that have no open transaction. */
     public void expire(long nowMillis) {
         producers
                 .values()
@@ -150,14 +154,14 @@ public final class ProducerState {
                         entry.txnFirstOffset() < 0 && nowMillis - entry.lastTimestamp() > config.expirationMillis());
     }
 
-    /** What must stay in the log of each producer, by id. */
+    /** The batch that compaction must retain for each producer, by producer id. */
     public Map<Long, ProducerLastBatch> lastBatches() {
-        Map<Long, ProducerLastBatch> tails = new HashMap<>();
+        Map<Long, ProducerLastBatch> lastBatches = new HashMap<>();
         producers.forEach((id, entry) -> {
             AppendedBatch last = entry.lastBatch();
-            tails.put(id, new ProducerLastBatch(last == null ? -1 : last.lastOffset(), entry.epoch()));
+            lastBatches.put(id, new ProducerLastBatch(last == null ? -1 : last.lastOffset(), entry.epoch()));
         });
-        return tails;
+        return lastBatches;
     }
 
     /** Where the first open transaction begins, or {@link Long#MAX_VALUE}. */
@@ -197,7 +201,7 @@ public final class ProducerState {
         return ProducerSnapshot.encode(producers);
     }
 
-    /** Starts from a snapshot instead of what was known. */
+    /** Replaces the state with a snapshot. */
     void load(Map<Long, ProducerEntry> snapshot) {
         producers.clear();
         producers.putAll(snapshot);

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Brings producer state back from the newest good snapshot and the headers of the batches after it. */
+/**
+ * Manages a log's producer snapshot files. Restores the producer state from the newest valid snapshot and the batch
+ * headers after it.
+ */
 public final class ProducerStateStore {
 
     private static final int SCAN_BUFFER_BYTES = 64 * 1024;
@@ -30,8 +33,8 @@ public final class ProducerStateStore {
     }
 
     /**
-     * Loads the state at the view's end into {@code state}. Snapshots from outside of the log's segments, or that are damaged,
-     * are deleted, and true returned: they describe a log that is no more, or leave a gap that would make later sequences look wrong.
+     * Loads the producer state at the view's end into {@code state}. Deletes snapshots that are damaged or outside the
+     * log's segments, because they would make later sequences look wrong. Returns whether it deleted any.
      */
     public boolean load(LogView view, ProducerState state, long nowMillis) throws IOException {
         state.clear();
@@ -86,8 +89,8 @@ public final class ProducerStateStore {
     }
 
     /**
-     * Spares the next start the batches since the last snapshot. Not synced: without it, or with a part of it, the state is
-     * made from those batches, as after a crash.
+     * Writes a snapshot at the log end offset to speed up the next start. It is not synced: if it is lost or torn, the
+     * state is rebuilt from the batches.
      */
     public void takeSnapshot(LogView view, ProducerState state) throws IOException {
         boolean empty = view.logEndOffset() == view.segmentBaseOffset(0);
@@ -104,7 +107,7 @@ public final class ProducerStateStore {
         }
     }
 
-    /** Deletes the snapshots that belong to the start of no segment, except the newest. */
+    /** Deletes the snapshots that are not at a segment's base offset, except the newest. */
     public void deleteStraySnapshots(LogView view) throws IOException {
         List<Long> offsets = snapshotOffsets();
         for (long offset : offsets.subList(Math.min(1, offsets.size()), offsets.size())) {
@@ -116,7 +119,7 @@ public final class ProducerStateStore {
         }
     }
 
-    /** Deletes the snapshots that describe more than the log holds. */
+    /** Deletes the snapshots above {@code logEndOffset}. */
     public void deleteSnapshotsAfter(long logEndOffset) throws IOException {
         for (long offset : snapshotOffsets()) {
             if (offset > logEndOffset) {

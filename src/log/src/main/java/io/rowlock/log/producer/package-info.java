@@ -1,4 +1,4 @@
-/** TODO */
+/** The state of idempotent producers in one log: sequence checks, duplicate detection and snapshots. */
 @NullMarked
 package io.rowlock.log.producer;
 

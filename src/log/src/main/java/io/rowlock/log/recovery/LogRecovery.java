@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Opens what a log's directory holds. After a clean stop only the last index entries are followed to the end. Otherwise
- * everything from the recovery point on is checksummed, a torn tail is cut at the last whole batch, and what is missing or
- * wrong of indexes and epochs is made anew from the batches.
+ * Loads a log from its directory.
+ *
+ * <p>After a clean shutdown it reads only the batches after the last index entry. Otherwise it verifies every batch
+ * from the recovery point on, and truncates a torn tail after the last valid batch. Missing or wrong indexes and leader
+ * epochs are rebuilt from the batches.
  */
 public final class LogRecovery {
 
@@ -32,7 +34,7 @@ public final class LogRecovery {
     private final LogEnvironment environment;
     private final Disk disk;
     private final Path directory;
-    private final LogOpenContext opening;
+    private final LogOpenContext context;
     private final SegmentLoader loader;
 
     /** Below this offset nothing is checksummed. */
@@ -43,22 +45,22 @@ public final class LogRecovery {
     private LeaderEpochs epochs = LeaderEpochs.NONE;
     private boolean epochsChanged;
 
-    public LogRecovery(LogEnvironment environment, Path directory, LogConfig config, LogOpenContext opening) {
+    public LogRecovery(LogEnvironment environment, Path directory, LogConfig config, LogOpenContext context) {
         this.environment = environment;
         this.disk = environment.disk();
         this.directory = directory;
-        this.opening = opening;
+        this.context = context;
         // Also after a clean shutdown: that process may never have opened this log, and so never recovered it.
-        this.trustedOffset = opening.recoveryPoint();
+        this.trustedOffset = context.recoveryPoint();
         this.loader = new SegmentLoader(environment, directory, config);
     }
 
     /**
-     * What a log starts from.
+     * The state of a recovered log.
      *
-     * @param durableEndOffset everything below was synced by an earlier process
-     * @param unsynced the closed segments that may not be
-     * @param scannedBytes what was looked at batch by batch
+     * @param durableEndOffset everything below this offset was synced by an earlier process
+     * @param unsynced the closed segments that may be unsynced
+     * @param scannedBytes the bytes that were scanned batch by batch
      */
     public record Recovered(
             List<Segment> closed,
@@ -76,28 +78,29 @@ public final class LogRecovery {
         List<String> names = disk.list(directory);
         List<Long> bases = segmentBases(names);
         if (names.contains(LogFiles.SYNC_FAILED)) {
-            SyncFailureMarker.rewriteUnsyncedFiles(disk, directory, bases, opening.recoveryPoint());
+            SyncFailureMarker.rewriteUnsyncedFiles(disk, directory, bases, context.recoveryPoint());
         }
         boolean haveEpochs = loadEpochs();
-        while (bases.size() > 1 && bases.get(1) <= opening.logStartOffset()) {
+        while (bases.size() > 1 && bases.get(1) <= context.logStartOffset()) {
             deleteSegment(bases.remove(0));
         }
         if (bases.isEmpty()) {
-            return createEmpty(opening.logStartOffset());
+            return createEmpty(context.logStartOffset());
         }
-        long logStart = Math.max(opening.logStartOffset(), bases.get(0));
-        if (opening.cleanShutdown() && logStart > opening.logStartOffset()) {
+        long logStart = Math.max(context.logStartOffset(), bases.get(0));
+        if (context.cleanShutdown() && logStart > context.logStartOffset()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} starts at offset {1}, but its checkpoint says {2}. If its first segments were removed, their records"
                             + " are lost to this replica.",
                     directory,
                     Long.toString(logStart),
-                    Long.toString(opening.logStartOffset()));
+                    Long.toString(context.logStartOffset()));
         }
         if (epochs.isEmpty()
                 || (epochs.firstStartOffset() > logStart && firstBatchOffset(bases) < epochs.firstStartOffset())) {
-            // The log began later when the epochs were written, and the crash came before that was checkpointed.
+            // The epoch file reflects a higher log start offset, and the crash came before that offset was
+            // checkpointed.
             epochs = LeaderEpochs.NONE;
             haveEpochs = false;
         }
@@ -127,7 +130,10 @@ public final class LogRecovery {
                 loader.scannedBytes());
     }
 
-    /** Not always where the first segment begins: the log may be a copy of a compacted one. -1 if it cannot be read. */
+    /**
+     * Returns the first batch's base offset, or -1 if it is unreadable. In a replica of a compacted log it can be above
+     * the first segment's base offset.
+     */
     private long firstBatchOffset(List<Long> bases) throws IOException {
         for (long base : bases) {
             try (DiskFile file = disk.openForRead(LogFiles.log(directory, base))) {
@@ -172,19 +178,19 @@ public final class LogRecovery {
     }
 
     /**
-     * Below the recovery point indexes count as synced, and nobody looks at them closely: while they are written anew, that point
-     * lies before them, and they are synced before it can move on.
+     * Indexes below the recovery point are trusted without a check. So the recovery point is lowered before they are
+     * rewritten, and they are synced before it can advance again.
      */
     private void rebuildIndexes(SegmentLoader.Loaded loaded) throws IOException {
         ActiveSegment segment = loaded.segment();
         if (segment.baseOffset() < trustedOffset && (loaded.indexesRebuilt() || segment.indexFilesDiffer())) {
             try {
-                opening.recoveryPoints().lowerTo(segment.baseOffset(), Long.MAX_VALUE);
+                context.recoveryPoints().lowerTo(segment.baseOffset(), Long.MAX_VALUE);
             } catch (DiskFullException e) {
-                // A node must start on a full disk. What it cannot write of the indexes stays in memory.
+                // A node must start on a full disk. Index entries that do not fit stay in memory.
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "{0}: the indexes of a segment are renewed on a full disk",
+                        "{0}: rebuilding the indexes of a segment on a full disk. Entries that do not fit stay in memory.",
                         directory);
             }
             segment.createFilesIgnoringDiskFull();
@@ -193,12 +199,12 @@ public final class LogRecovery {
     }
 
     private void requireRecoveryPoint(SegmentLoader.Loaded loaded) throws IOException {
-        if (loaded.nextOffset() < opening.recoveryPoint()) {
+        if (loaded.nextOffset() < context.recoveryPoint()) {
             throw new CorruptLogException(
                     loaded.segment().file().path(),
                     loaded.segment().size(),
                     "the log ends at offset " + loaded.nextOffset() + ", but everything below "
-                            + opening.recoveryPoint() + " was synced");
+                            + context.recoveryPoint() + " was synced");
         }
     }
 
@@ -208,7 +214,7 @@ public final class LogRecovery {
         int end = segment.size();
         if (loaded.nextOffset() < trustedOffset) {
             throw new CorruptLogException(
-                    segment.file().path(), end, loaded.problem() + ", but this part was synced properly");
+                    segment.file().path(), end, loaded.problem() + ", although this part of the log was synced");
         }
         if (loaded.problem() == null) {
             return;
@@ -216,19 +222,19 @@ public final class LogRecovery {
         DiskFile file = segment.file();
         if (!new TornTailDetector(file, end, (int) file.size(), loaded.nextOffset()).isTornWrite()) {
             throw new CorruptLogException(
-                    segment.file().path(), end, loaded.problem() + ", and that is not what a crash leaves behind");
+                    segment.file().path(), end, loaded.problem() + ", and a crash does not explain this damage");
         }
     }
 
     private void truncate(SegmentLoader.Loaded loaded, List<Long> later) throws IOException {
-        // From the end: a crash in between leaves a log that ends earlier, and no gap.
+        // Delete backwards, so that a crash leaves a shorter log and no gap.
         for (int i = later.size() - 1; i >= 0; i--) {
             deleteSegment(later.get(i));
         }
         DiskFile file = loaded.segment().file();
         LOG.log(
                 System.Logger.Level.WARNING,
-                "{0} is cut at position {1}, offset {2}: {3}. The {4} bytes and {5} segments from there on were not synced"
+                "Truncating {0} at position {1}, offset {2}: {3}. The {4} bytes and {5} segments from there on were not synced"
                         + " before the crash.",
                 loaded.segment().file().path(),
                 Long.toString(loaded.segment().size()),
@@ -237,17 +243,19 @@ public final class LogRecovery {
                 Long.toString(file.size() - loaded.segment().size()),
                 Integer.toString(later.size()));
         file.truncate(loaded.segment().size());
-        // If the tail came back after the next segment was begun, it would stand in the middle.
+        // Sync now. Otherwise a crash after the next roll could restore the tail in the middle of the log.
         file.sync();
         disk.syncDirectory(directory);
     }
 
-    /** As after a power loss that took the end of a log whose start had been raised beyond what was synced. */
+    /**
+     * Empties a log that ends below its start offset. A power loss causes this if the start offset was raised above the
+     * synced end.
+     */
     private Recovered truncateFully(List<Long> bases, long end, long logStart) throws IOException {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "{0} ends at offset {1}, before its start at offset {2}: what it holds is deleted ({3} segments), and it goes on"
-                        + " from its start.",
+                "{0} ends at offset {1}, below its log start offset {2}. Deleting its {3} segments and continuing at the log start offset.",
                 directory,
                 Long.toString(end),
                 Long.toString(logStart),
@@ -289,7 +297,7 @@ public final class LogRecovery {
         return bases;
     }
 
-    /** Half-written replacements, and indexes whose segment is gone. */
+    /** Whether the file is temporary, marked as deleted, or an index without a segment. */
     private static boolean isLeftover(String name, List<Long> bases) {
         long index = LogFiles.offsetOf(name, LogFiles.INDEX);
         long times = LogFiles.offsetOf(name, LogFiles.TIME_INDEX);
@@ -309,14 +317,14 @@ public final class LogRecovery {
                 return true;
             }
         } catch (NoSuchFileException missing) {
-            // An empty log needs none; where there are batches, they say what it lacks.
+            // An empty log needs no epoch file. Otherwise the epochs are rebuilt from the batches.
             return false;
         }
         epochsChanged = true;
         return false;
     }
 
-    /** What the batches say goes before what the file says: that may be from before a truncation. */
+    /** The batches override the epoch file, which may predate a truncation. */
     private void recoverEpoch(RecordBatch batch) {
         if (batch.partitionLeaderEpoch() >= 0) {
             setEpochs(epochs.correct(batch.partitionLeaderEpoch(), batch.baseOffset()));
@@ -324,8 +332,9 @@ public final class LogRecovery {
     }
 
     /**
-     * What the epochs say of a log with that start and end. Where retention took all its records, the epoch of the last one stays:
-     * by it the newest log is found when the metadata was restored. A cut removes the file before it leaves a log empty.
+     * Restricts the epochs to the log's offset range. If retention deleted all records, the last epoch is retained,
+     * because it identifies the newest replica after a metadata restore. A truncation deletes the epoch file before it
+     * empties a log.
      */
     private LeaderEpochs epochsOf(long logStart, long end) {
         boolean emptied = end == logStart && end > 0;

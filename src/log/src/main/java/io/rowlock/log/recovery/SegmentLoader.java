@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one segment at start: its indexes as far as they can be trusted, and the batches after that. */
+/** Loads one segment: its trusted index entries, then the batches after them. */
 public final class SegmentLoader {
 
     private static final int SCAN_BUFFER_BYTES = 64 * 1024;
@@ -27,23 +27,23 @@ public final class SegmentLoader {
         this.config = config;
     }
 
-    /** How many bytes it has stepped through so far. */
+    /** The bytes scanned so far. */
     long scannedBytes() {
         return scannedBytes;
     }
 
-    /** Gets every batch that the loader looks at, in order; only the header may be in its buffer. */
+    /** Receives each scanned batch in order. Only the header is guaranteed to be loaded. */
     public interface BatchVisitor {
         void visit(RecordBatch batch);
     }
 
     /**
-     * What a segment's file holds.
+     * A loaded segment.
      *
-     * @param segment with all whole batches added
-     * @param nextOffset the offset after the last whole batch
-     * @param indexesRebuilt whether the index files were not used, and hold something else than the segment's indexes
-     * @param problem why the bytes after them are no batch, or null if the file ends there
+     * @param segment contains all valid batches
+     * @param nextOffset the offset after the last valid batch
+     * @param indexesRebuilt whether the index files were ignored, so that they must be rewritten
+     * @param problem why the bytes after the last valid batch are invalid, or null if the file ends there
      */
     public record Loaded(
             ActiveSegment segment,
@@ -52,10 +52,10 @@ public final class SegmentLoader {
             @Nullable String problem) {}
 
     /**
-     * Loads a segment. Batches below {@code trustedOffset} were synced together with their index entries: they are not
-     * checksummed. A problem is not judged here, and nothing on disk changes.
+     * Loads a segment without changing anything on disk. Batches below {@code trustedOffset} were synced with their
+     * index entries, so their CRC is not verified. The caller decides whether a problem is corruption.
      *
-     * @param everyBatch whether the visitor must see those too that the indexes let the loader skip
+     * @param everyBatch whether to ignore the indexes, so that the visitor sees all batches
      */
     public Loaded load(long baseOffset, long trustedOffset, boolean everyBatch, BatchVisitor visitor)
             throws IOException {
@@ -74,7 +74,7 @@ public final class SegmentLoader {
         return scan(segment, file, size, trustedOffset, !restored, visitor);
     }
 
-    /** Whether the indexes fit together and the last entry points to the batch that it says. */
+    /** Whether both indexes are consistent, and the last offset entry points to the right batch. */
     private static boolean isConsistent(IndexLoader.Entries entries, DiskFile file, long baseOffset, int size)
             throws IOException {
         int last = entries.indexCount() - 1;
@@ -104,7 +104,7 @@ public final class SegmentLoader {
             if (batch.lastOffset() >= trustedOffset) {
                 batch = scanner.load();
                 if (!batch.hasValidCrc()) {
-                    problem = "the checksum of a batch is not that of its bytes";
+                    problem = "a batch fails its CRC check";
                     continue;
                 }
                 // The checksum does not cover the leader epoch, so a torn write can change it unnoticed.
@@ -116,7 +116,7 @@ public final class SegmentLoader {
             }
             leaderEpoch = batch.partitionLeaderEpoch();
             if (batch.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
-                problem = "a batch claims offset " + batch.lastOffset();
+                problem = "batch offset " + batch.lastOffset() + " is too far from the segment's base offset";
                 continue;
             }
             segment.add(batch, config.indexIntervalBytes());

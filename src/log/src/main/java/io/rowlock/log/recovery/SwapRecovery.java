@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Completes or undoes, before a log is opened, what a crash left of compaction. Does nothing where it left nothing. */
+/** Completes or rolls back a compaction that a crash interrupted. Runs before the log's segments are loaded. */
 final class SwapRecovery {
 
     private static final int SCAN_BUFFER_BYTES = 64 * 1024;
@@ -37,7 +37,7 @@ final class SwapRecovery {
         }
         for (String name : names) {
             if (name.endsWith(LogFiles.SWAP_FILE)) {
-                // Indexes without their data: that has its name already, or was not valid yet.
+                // An index without its data file: that was either renamed already or never committed.
                 disk.deleteIfExists(directory.resolve(name));
             }
         }
@@ -59,7 +59,7 @@ final class SwapRecovery {
         disk.syncDirectory(directory);
     }
 
-    /** The data stays under the temporary name until its indexes have theirs: only then is nothing left to be done. */
+    /** The caller moves the data file last, because its suffix shows that the swap is incomplete. */
     private void moveIfExists(Path path) throws IOException {
         Path swap = LogFiles.withSuffix(path, LogFiles.SWAP_FILE);
         if (disk.exists(swap)) {

@@ -10,20 +10,25 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Tells what a crash leaves behind from bytes that went bad. Of what was not synced a crash may leave out any sectors, whatever
- * lies behind them: these read as zeros, and the file may end early. Anything else is damage to what may have been acknowledged.
+ * Distinguishes a torn write from corruption.
+ *
+ * <p>A crash may drop any unsynced sectors, even if later ones were written. Dropped sectors read as zeros, and the
+ * file may end early. Any other invalid bytes are damage to data that may have been acknowledged.
  */
 final class TornTailDetector {
 
-    /** Where one begins is a long: the one after the last of the largest segment would begin beyond what an int can say. */
+    /** Block positions are longs, because the position after the last block of the largest segment overflows an int. */
     private static final int BLOCK_BYTES = 1 << 20;
 
     private static final int SECTOR_BYTES = 512;
 
-    /** Records often end in a few zeros; a sector that did not arrive has more of them, but where it was nearly full before. */
+    /**
+     * The shortest run of zeros that counts as a dropped sector. Records often end in a few zeros. A dropped sector has
+     * more, unless it was nearly full before the write.
+     */
     private static final int MISSING_BYTES = 16;
 
-    /** What a batch's checksum covers begins here, behind its offset, length, epoch, magic byte and the checksum. */
+    /** The CRC covers the bytes from here on, after the offset, length, leader epoch, magic byte and CRC. */
     private static final int CHECKSUMMED_INDEX = 21;
 
     private final DiskFile file;
@@ -31,7 +36,10 @@ final class TornTailDetector {
     private final int size;
     private final long expectedOffset;
 
-    /** The bytes from {@code from} up to {@code size}, where a batch at {@code expectedOffset} or later should begin. */
+    /**
+     * Examines the bytes from {@code from} to {@code size}, where a batch at {@code expectedOffset} or later should
+     * begin.
+     */
     TornTailDetector(DiskFile file, int from, int size, long expectedOffset) {
         this.file = file;
         this.from = from;
@@ -39,7 +47,7 @@ final class TornTailDetector {
         this.expectedOffset = expectedOffset;
     }
 
-    /** Whether a crash explains that no whole batch begins where one should. */
+    /** Whether a crash explains the invalid batch. */
     boolean isTornWrite() throws IOException {
         int next = nextBatch();
         if (next < 0 && isIncompleteBatch()) {
@@ -48,7 +56,7 @@ final class TornTailDetector {
         return hasZeroedSectors(next < 0 ? size : next);
     }
 
-    /** Where the next whole batch begins that has a later offset and a right checksum, or -1. */
+    /** The position of the next complete batch with a later offset and a valid CRC, or -1. */
     private int nextBatch() throws IOException {
         ByteBuf block = Unpooled.buffer(BLOCK_BYTES, BLOCK_BYTES);
         for (long start = from + 1L; start < size; start += BLOCK_BYTES - RecordBatch.HEADER_BYTES) {
@@ -63,7 +71,10 @@ final class TornTailDetector {
         return -1;
     }
 
-    /** Whether the file ends before the batch there does. If it is whole but for the length it claims, that length went bad. */
+    /**
+     * Whether the file ends inside the batch. False if the CRC matches the remaining bytes, because then the length
+     * field is corrupt.
+     */
     private boolean isIncompleteBatch() throws IOException {
         if (size - from < RecordBatch.HEADER_BYTES) {
             return true;
@@ -87,8 +98,8 @@ final class TornTailDetector {
     }
 
     /**
-     * Whether zeros begin before {@code end} that go on to where a sector or the file ends. Those of the next batch may be among
-     * them: it begins with some.
+     * Whether a run of zeros starts before {@code end} and reaches the end of a sector or of the file. The run may
+     * include the leading zeros of the next batch.
      */
     private boolean hasZeroedSectors(int end) throws IOException {
         ByteBuf block = Unpooled.buffer(BLOCK_BYTES, BLOCK_BYTES);

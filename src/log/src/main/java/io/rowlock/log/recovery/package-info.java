@@ -1,4 +1,4 @@
-/** TODO */
+/** Log recovery at startup: loads segments, truncates torn writes, rebuilds indexes and detects corruption. */
 @NullMarked
 package io.rowlock.log.recovery;
 

@@ -3,12 +3,13 @@ package io.rowlock.log.retention;
 import io.rowlock.log.PartitionLog;
 
 /**
- * The settings that decide which segments leave a log, under Kafka's meanings.
+ * The retention configs of a topic, with Kafka's semantics.
  *
- * @param deleteEnabled whether {@code cleanup.policy} has {@code delete}; otherwise only what lies below the log start goes
- * @param millis {@code retention.ms}: how old the newest record of a segment may be; -1 is no limit
- * @param bytes {@code retention.bytes}: how large the log may be; -1 is no limit
- * @param fileDeleteDelayMillis {@code file.delete.delay.ms}: how long the files of a segment that left the log stay on disk
+ * @param deleteEnabled whether {@code cleanup.policy} contains {@code delete}; otherwise only segments below the log
+ *     start offset are deleted
+ * @param millis {@code retention.ms}: the maximum age of a segment's newest record, or -1 for no limit
+ * @param bytes {@code retention.bytes}: the maximum size of the log, or -1 for no limit
+ * @param fileDeleteDelayMillis {@code file.delete.delay.ms}: how long the files of a deleted segment stay on disk
  */
 public record RetentionConfig(boolean deleteEnabled, long millis, long bytes, long fileDeleteDelayMillis) {
 
@@ -19,7 +20,7 @@ public record RetentionConfig(boolean deleteEnabled, long millis, long bytes, lo
     public static final RetentionConfig DEFAULT =
             new RetentionConfig(true, 7L * 24 * 60 * 60 * 1000, UNLIMITED, 60_000);
 
-    /** Only {@link PartitionLog#advanceLogStart} takes anything away. */
+    /** Deletes nothing by age or size. Only {@link PartitionLog#advanceLogStart} removes records. */
     public static final RetentionConfig KEEP_ALL = new RetentionConfig(false, UNLIMITED, UNLIMITED, 60_000);
 
     public RetentionConfig {

@@ -3,9 +3,11 @@ package io.rowlock.log.retention;
 import java.io.IOException;
 
 /**
- * Kafka's rules for which segments leave a log: the oldest ones that lie below the log start, that are more than the log may
- * hold, or whose newest record is too old. Nothing at or above the high watermark goes. Unlike in Kafka, the active segment
- * goes with the others where all of it lies below the log start.
+ * Decides which of the oldest segments can be deleted, by Kafka's rules: those below the log start offset, over the
+ * size limit, or with only expired records.
+ *
+ * <p>Records at or above the high watermark are always retained. Unlike in Kafka, the active segment is deleted too if
+ * it lies entirely below the log start offset.
  */
 public final class RetentionPolicy {
 
@@ -19,7 +21,7 @@ public final class RetentionPolicy {
         this.highWatermark = highWatermark;
     }
 
-    /** What a decision needs to know of a log; segments are counted from the oldest (0) to the active one. */
+    /** The segments of a log, numbered from the oldest (0) to the active one. */
     public interface Segments {
 
         long logStartOffset();
@@ -33,11 +35,11 @@ public final class RetentionPolicy {
 
         int segmentSizeInBytes(int i);
 
-        /** Milliseconds. May wait for the disk. */
+        /** The largest timestamp in milliseconds. May block on the disk. */
         long largestTimestamp(int i) throws IOException;
     }
 
-    /** The second opinion on a segment that has expired by {@link Segments#largestTimestamp}. */
+    /** Verifies a segment that has expired according to {@link Segments#largestTimestamp}. */
     @FunctionalInterface
     public interface Expiry {
         /** Whether all records of segment {@code i} are older than {@code cutoffMillis}. May block on the disk. */
@@ -45,7 +47,7 @@ public final class RetentionPolicy {
     }
 
     /**
-     * The offset below which everything may go: where a segment begins, or the end of the log if all of it goes.
+     * Returns the offset below which everything can be deleted: a segment's base offset, or the log end offset.
      *
      * @param nowMillis wall-clock time
      */

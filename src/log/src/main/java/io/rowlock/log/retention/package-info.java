@@ -1,4 +1,4 @@
-/** TODO */
+/** Time-based and size-based retention: decides which segments can be deleted. */
 @NullMarked
 package io.rowlock.log.retention;
 

@@ -4,7 +4,6 @@ import io.rowlock.log.LogConfig;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.SegmentFile;
-import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.index.IndexFile;
 import io.rowlock.log.index.IndexLoader;
 import io.rowlock.log.index.OffsetIndex;
@@ -22,8 +21,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The segment at the end of a log. Index entries are made when a batch is staged, and go to their files in bundles: a crash
- * costs a scan of what came after the recovery point anyway. Belongs to the partition's owner.
+ * The last segment of a log, which receives appends. Confined to the partition's owner thread.
+ *
+ * <p>Index entries are created when a batch is staged, and written to their files in groups. Losing them in a crash
+ * costs nothing, because recovery scans everything after the recovery point anyway.
  */
 public final class ActiveSegment {
 
@@ -33,14 +34,14 @@ public final class ActiveSegment {
     private final Path directory;
     private final long baseOffset;
     private final SegmentFile file;
-    private final SegmentFileSet names;
+    private final SegmentFileSet files;
     private final long createdMillis;
     private final OffsetIndexEntries index = new OffsetIndexEntries();
     private final TimeIndexEntries timeIndex = new TimeIndexEntries();
     private final RecentBatches recent = new RecentBatches();
     private final MaxTimestampScan timestampScan = new MaxTimestampScan();
 
-    /** Bytes that earlier processes wrote: nobody knows whether they are in the page cache. */
+    /** Bytes that must not be assumed to be in the page cache, such as those that an earlier process wrote. */
     private int recoveredBytes;
 
     private int size;
@@ -57,7 +58,7 @@ public final class ActiveSegment {
         this.baseOffset = baseOffset;
         this.createdMillis = environment.clock().wallMillis();
         this.file = SegmentFile.writable(environment, LogFiles.log(directory, baseOffset));
-        this.names = new SegmentFileSet(disk, directory, baseOffset, file, "");
+        this.files = new SegmentFileSet(disk, directory, baseOffset, file, "");
         this.maxTimestampOffset = baseOffset;
     }
 
@@ -69,7 +70,7 @@ public final class ActiveSegment {
         return file;
     }
 
-    /** Bytes, those of staged batches included. */
+    /** The size in bytes, including staged batches. */
     public int size() {
         return size;
     }
@@ -102,7 +103,7 @@ public final class ActiveSegment {
         return maxTimestampOffset;
     }
 
-    /** Kafka's rules for when a batch must go to a new segment. */
+    /** Whether the batch must go to a new segment, by Kafka's rules. */
     public boolean shouldRoll(RecordBatch batch, LogConfig config, long jitterMillis, long nowMillis) {
         if (batch.lastOffset() - baseOffset > Integer.MAX_VALUE) {
             return true;
@@ -116,11 +117,11 @@ public final class ActiveSegment {
         return batch.sizeInBytes() > config.segmentBytes() - size
                 || waited > config.segmentMillis() - jitterMillis
                 || (index.count() + 1) * OffsetIndex.ENTRY_BYTES > config.indexMaxBytes()
-                // One more must fit when the segment is closed.
+                // Closing the segment adds one more time index entry.
                 || (timeIndex.count() + 2) * TimeIndex.ENTRY_BYTES > config.indexMaxBytes();
     }
 
-    /** Takes account of a batch that stands or will stand at the end of the file. */
+    /** Updates the size and the indexes for a batch at the end of the file, whether or not it is written yet. */
     public void add(RecordBatch batch, int indexIntervalBytes) {
         long lastOffset = batch.lastOffset();
         if (size == 0) {
@@ -140,7 +141,7 @@ public final class ActiveSegment {
         bytesSinceIndexEntry += batch.sizeInBytes();
     }
 
-    /** Writes at {@code position}, where the bytes that {@link #add} announced belong. */
+    /** Writes batches that were passed to {@link #add}, starting at {@code position}. */
     public void write(int position, ByteBuffer[] batches) throws IOException {
         file.write(position, batches);
         if (index.count() - indexEntriesInFile >= INDEX_FLUSH_ENTRIES) {
@@ -148,12 +149,12 @@ public final class ActiveSegment {
         }
     }
 
-    /** What a full disk does not take stays in memory, and goes with the next bundle. */
+    /** On a full disk the entries stay in memory until the next index write. */
     private void writeIndexesIgnoringDiskFull() throws IOException {
         try {
             writeIndexes();
         } catch (DiskFullException e) {
-            // Half an entry may be there: it is written over, and readers of the file count whole ones.
+            // A partial entry may remain. The next write overwrites it, and readers count only complete entries.
             return;
         }
     }
@@ -175,21 +176,21 @@ public final class ActiveSegment {
     }
 
     public IndexFile.Offsets openIndex() throws IOException {
-        return names.openIndex();
+        return files.openIndex();
     }
 
     public IndexFile.Times openTimeIndex() throws IOException {
-        return names.openTimeIndex();
+        return files.openTimeIndex();
     }
 
-    /** Whether the index files have all that memory has. */
+    /** Whether the index files contain every in-memory entry. */
     public boolean hasWrittenIndexes() {
         return indexEntriesInFile == index.count() && timeEntriesInFile == timeIndex.count();
     }
 
     /**
-     * Gives up what only writing and reading need: the memory of the indexes, which their files have, and the handle of the
-     * file unless it is in use. All that was added must have been written. What is added later is kept in memory again.
+     * Frees the in-memory indexes after writing them, and closes the file handle unless it is in use. All added batches
+     * must be written. Later entries are held in memory again.
      */
     public void releaseIdleResources() throws IOException {
         writeIndexes();
@@ -205,22 +206,22 @@ public final class ActiveSegment {
         timeIndex.appendIfLater(maxTimestamp, (int) (maxTimestampOffset - baseOffset));
     }
 
-    /** Creates the files of a new segment, and empties what a crash may have left under their names. */
+    /** Creates the files of a new segment, and empties any that a crash left under the same names. */
     public void initializeFiles() throws IOException {
         file.truncate(0);
         createFiles();
     }
 
     /**
-     * Makes sure that all three files exist and that the index files hold what memory holds, up to the largest timestamp: the
-     * segment may be closed as it is now, and is not written again then.
+     * Creates the data file and both index files if necessary, and writes all index entries, including the largest
+     * timestamp. The segment can then be closed without further writes.
      */
     public void createFiles() throws IOException {
         prepareFiles();
         writeIndexes();
     }
 
-    /** As {@link #createFiles}, but what a full disk does not take of the indexes stays in memory. */
+    /** Like {@link #createFiles}, but index entries that do not fit on a full disk stay in memory. */
     public void createFilesIgnoringDiskFull() throws IOException {
         prepareFiles();
         writeIndexesIgnoringDiskFull();
@@ -256,25 +257,19 @@ public final class ActiveSegment {
     }
 
     public void syncIndexes() throws IOException {
-        names.syncIndexes();
+        files.syncIndexes();
     }
 
-    public static void sync(Disk disk, Path path) throws IOException {
-        try (DiskFile file = disk.openForRead(path)) {
-            SyncFailureMarker.sync(disk, path, file);
-        }
-    }
-
-    /** The segment as it is from now on. All that was added must have been written. */
+    /** Closes the segment for appends and returns its read-only form. All added batches must be written. */
     public Segment close() throws IOException {
         createFiles();
         file.seal();
-        return new Segment(names, size).withMaxTimestamp(maxTimestamp, maxTimestampOffset);
+        return new Segment(files, size).withMaxTimestamp(maxTimestamp, maxTimestampOffset);
     }
 
     /**
-     * Starts from index entries that can be trusted instead of from nothing; what follows {@link #size()}, where the last
-     * indexed batch begins, is added batch by batch.
+     * Initializes the segment from trusted index entries. Afterwards {@link #size()} is the position of the last
+     * indexed batch, and the caller adds the batches from there on.
      */
     public void restore(IndexLoader.Entries trusted, long firstBatchTimestamp) {
         for (int i = 0; i < trusted.indexCount(); i++) {
@@ -293,7 +288,7 @@ public final class ActiveSegment {
         size = index.count() == 0 ? 0 : index.position(index.count() - 1);
     }
 
-    /** What recovery found in the file counts as inherited, not as written by this process. */
+    /** Marks the current content as not written by this process, so that reads do not expect it in the page cache. */
     public void markRecovered() {
         recoveredBytes = size;
         recent.clear();

@@ -3,8 +3,8 @@ package io.rowlock.log.segment;
 import java.io.IOException;
 
 /**
- * A segment that left its log, on its way off the disk: first its files are renamed, later they are deleted. Thread-safe, and
- * each step may be asked for more than once.
+ * A segment that was removed from its log and still has files on disk. The files are first renamed and later deleted.
+ * Thread-safe. Each step is idempotent.
  */
 final class DeletedSegment {
 
@@ -17,12 +17,15 @@ final class DeletedSegment {
     private final Segment segment;
     private State state = State.ORIGINAL_NAMES;
 
-    /** Takes over the log's reference on the file of a segment that was told that it departed. */
+    /** Takes over the log's file reference. The segment must be marked as deleted. */
     DeletedSegment(Segment segment) {
         this.segment = segment;
     }
 
-    /** Renames the files, as Kafka does: the names are free, the next start knows that they are rubbish, readers go on. */
+    /**
+     * Renames the files, as Kafka does. This frees the names and marks the files as garbage for the next start. Current
+     * readers continue.
+     */
     synchronized void rename() throws IOException {
         if (state == State.ORIGINAL_NAMES) {
             segment.renameForDeletion();
@@ -30,7 +33,7 @@ final class DeletedSegment {
         }
     }
 
-    /** Deletes the files unless somebody still reads them; returns whether nothing is left to do. */
+    /** Deletes the files unless they still have readers. Returns whether the deletion is finished. */
     synchronized boolean delete() throws IOException {
         if (state == State.FINISHED) {
             return true;
@@ -44,7 +47,7 @@ final class DeletedSegment {
         return true;
     }
 
-    /** Nothing is done by name any more: the directory may belong to another log by then. */
+    /** Stops all further renames and deletions, because the directory may soon belong to another log. */
     synchronized void abandon() throws IOException {
         if (state != State.FINISHED) {
             state = State.FINISHED;

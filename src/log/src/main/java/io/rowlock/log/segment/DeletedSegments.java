@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The segments that left a log and are still on disk. Belongs to the partition's owner. */
+/** The deleted segments of a log whose files are still on disk. Confined to the partition's owner thread. */
 public final class DeletedSegments {
 
     private final List<DeletedSegment> all = new ArrayList<>();
@@ -16,9 +16,9 @@ public final class DeletedSegments {
     public void add(Segment segment) {
         segment.markDeleted(count++);
         all.removeIf(DeletedSegment::isFinished);
-        DeletedSegment departed = new DeletedSegment(segment);
-        all.add(departed);
-        unscheduled.add(departed);
+        DeletedSegment deleted = new DeletedSegment(segment);
+        all.add(deleted);
+        unscheduled.add(deleted);
     }
 
     public @Nullable SegmentDeletion takeDeletion() {
@@ -30,18 +30,18 @@ public final class DeletedSegments {
         return deletion;
     }
 
-    /** Frees their names, which new segments may need; returns whether there are any. */
+    /** Renames their files, because new segments may need the names. Returns whether there are any. */
     public boolean renameAll() throws IOException {
-        for (DeletedSegment departed : all) {
-            departed.rename();
+        for (DeletedSegment deleted : all) {
+            deleted.rename();
         }
         return !all.isEmpty();
     }
 
-    /** Leaves what is left of them to the next start, whoever was told to delete it. */
+    /** Cancels all pending deletions. The next start removes the files. */
     public void abandonAll() throws IOException {
-        for (DeletedSegment departed : all) {
-            departed.abandon();
+        for (DeletedSegment deleted : all) {
+            deleted.abandon();
         }
     }
 }

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A closed segment: it never grows again. Thread-safe. */
+/** A closed, read-only segment. Thread-safe. */
 public final class Segment {
 
     private final SegmentFileSet files;
@@ -21,30 +21,30 @@ public final class Segment {
 
     private volatile boolean snapshotRetained;
 
-    /** What the names of its files are to end with since it left the log. */
+    /** The file name suffix to use after the segment is marked as deleted. */
     private volatile @Nullable String deletedSuffix;
 
     private volatile boolean firstTimestampKnown;
     private volatile long firstTimestamp;
 
-    /** Read from the end of the time index when first needed; every reader would find the same. */
+    /** Loaded lazily from the last time index entry. Racing readers load the same values. */
     private volatile boolean timestampKnown;
 
     private volatile long maxTimestamp;
     private volatile long maxTimestampOffset;
 
-    Segment(SegmentFileSet names, int size) {
-        this.files = names;
-        this.file = names.data();
+    Segment(SegmentFileSet files, int size) {
+        this.files = files;
+        this.file = files.data();
         this.size = size;
     }
 
-    /** One that stands whole under the names of a log's files. */
+    /** Returns a segment whose files exist under their regular names. */
     public static Segment existing(LogEnvironment environment, Path directory, long baseOffset, int size) {
         return readOnly(environment, directory, baseOffset, size, "");
     }
 
-    /** A segment that compaction has written, under names that are not those of a log's files yet. */
+    /** Returns a segment that compaction wrote, whose files still have the suffix {@code .cleaned}. */
     public static Segment cleaned(LogEnvironment environment, Path directory, long baseOffset, int size) {
         return readOnly(environment, directory, baseOffset, size, LogFiles.CLEANED_FILE);
     }
@@ -56,7 +56,7 @@ public final class Segment {
         return new Segment(new SegmentFileSet(environment.disk(), directory, baseOffset, file, suffix), size);
     }
 
-    /** Its largest timestamp is known already, and need not be read. */
+    /** Sets the largest timestamp, so that it need not be read from the index. */
     Segment withMaxTimestamp(long largest, long offset) {
         maxTimestamp = largest;
         maxTimestampOffset = offset;
@@ -85,9 +85,9 @@ public final class Segment {
     }
 
     /**
-     * The segment left the log.
+     * Marks the segment as removed from the log.
      *
-     * @param number another one for each segment that leaves the log: the next may begin where this one does
+     * @param number unique for each deleted segment, because a later one may have the same base offset
      */
     void markDeleted(long number) {
         deletedSuffix = LogFiles.deletedSuffix(number);
@@ -97,26 +97,26 @@ public final class Segment {
         return deletedSuffix != null;
     }
 
-    /** Another segment that begins where this one does takes its place, and the producers' state there. */
+    /** Excludes the producer snapshot from deletion, because a replacement with the same base offset needs it. */
     public void retainSnapshot() {
         snapshotRetained = true;
     }
 
-    /** Gives the files of a segment that left the log names that are rubbish to the next start. May be repeated. */
+    /** Renames the files of a deleted segment, so that the next start removes them. Idempotent. */
     public void renameForDeletion() throws IOException {
         String suffix = deletedSuffix;
         if (suffix == null) {
-            throw new IllegalStateException(file.path() + " has not left the log");
+            throw new IllegalStateException(file.path() + " is not marked as deleted");
         }
         files.renameForDeletion(suffix, !snapshotRetained);
     }
 
-    /** Gives the files names that end with {@code newSuffix}. */
+    /** Changes the suffix of the file names. */
     public void rename(String newSuffix) throws IOException {
         files.changeSuffix(newSuffix);
     }
 
-    /** Deletes what {@link #renameForDeletion()} renamed. */
+    /** Deletes the files that {@link #renameForDeletion()} renamed. */
     void deleteFiles() throws IOException {
         files.delete(!snapshotRetained);
     }
@@ -137,7 +137,7 @@ public final class Segment {
     public long firstTimestamp() throws IOException {
         if (!firstTimestampKnown) {
             if (!file.tryRetain()) {
-                throw new CompactionAbortedException(file.path() + " has left the log");
+                throw new CompactionAbortedException(file.path() + " was deleted from the log");
             }
             try {
                 BatchScanner scanner = new BatchScanner(file, 0, size, RecordBatch.HEADER_BYTES);

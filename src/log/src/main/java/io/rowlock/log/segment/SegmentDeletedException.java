@@ -3,7 +3,7 @@ package io.rowlock.log.segment;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A segment left the log after a reader had found it: a newer view tells what is there now. */
+/** Thrown when a segment is deleted after a reader found it. The reader can retry with a newer view. */
 public final class SegmentDeletedException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Segments that left the log and are still on disk. The steps belong on a pool thread and may be repeated; once the log is
- * closed they do nothing, because the next opening removes what is left.
+ * A pending deletion of segment files. Its steps are idempotent and must run on a pool thread. They do nothing after
+ * the log is closed, because recovery removes the remaining files.
  */
 public final class SegmentDeletion {
 
@@ -15,19 +15,19 @@ public final class SegmentDeletion {
         this.segments = segments;
     }
 
-    /** How many segments there are. */
+    /** The number of segments. */
     public int count() {
         return segments.size();
     }
 
-    /** Renames the files, so that everybody sees what they are. */
+    /** Adds the suffix {@code .deleted} to the files. */
     public void rename() throws IOException {
         for (DeletedSegment segment : segments) {
             segment.rename();
         }
     }
 
-    /** Deletes the files of what nobody reads any more; returns whether that was all. May take long. */
+    /** Deletes the files that have no readers, and returns whether all are deleted. May take long. */
     public boolean run() throws IOException {
         boolean all = true;
         for (DeletedSegment segment : segments) {

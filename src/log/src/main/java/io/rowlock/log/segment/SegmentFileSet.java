@@ -10,9 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The files of one segment, by the names they have at present: while it is appended to, when it is closed, and on its way off
- * the disk, where another segment may have the names it had. Readers come by here, however old their view of the log is, and
- * open nobody else's file. Thread-safe.
+ * The files of one segment under their current names. Thread-safe.
+ *
+ * <p>Compaction and deletion rename the files, and another segment may then take the old names. Readers open index
+ * files through this class, so even an old view never opens the file of another segment.
  */
 final class SegmentFileSet {
 
@@ -21,7 +22,7 @@ final class SegmentFileSet {
     private final long baseOffset;
     private final SegmentFile data;
 
-    /** What the names end with; changed under this lock, together with the names on disk. */
+    /** The current file name suffix. Changed under this lock, together with the names on disk. */
     private volatile String suffix;
 
     SegmentFileSet(Disk disk, Path directory, long baseOffset, SegmentFile data, String suffix) {
@@ -75,12 +76,12 @@ final class SegmentFileSet {
         }
     }
 
-    /** The lock is for the name only: a disk may take long to sync. */
+    /** Holds the lock only to resolve the name, because the sync may be slow. */
     private synchronized DiskFile openForSync(Path path) throws IOException {
         return disk.openForRead(current(path));
     }
 
-    /** The data gets its new name last: while that has the old one, all is to be done. */
+    /** Renames the data file last, so that its old name shows that the rename is incomplete. */
     synchronized void changeSuffix(String newSuffix) throws IOException {
         moveIndexes(newSuffix);
         data.moveTo(LogFiles.withSuffix(LogFiles.log(directory, baseOffset), newSuffix));
@@ -88,17 +89,17 @@ final class SegmentFileSet {
     }
 
     /**
-     * The data gets its new name first: indexes without data are rubbish to the next start. May be repeated.
+     * Renames the data file first, because recovery removes indexes without a data file. Idempotent.
      *
-     * @param withSnapshot whether the producers' state where the segment begins goes as well
+     * @param withSnapshot whether to include the producer snapshot at the segment's base offset
      */
     synchronized void renameForDeletion(String newSuffix, boolean withSnapshot) throws IOException {
         if (suffix.equals(newSuffix)) {
             return;
         }
-        Path departed = LogFiles.withSuffix(LogFiles.log(directory, baseOffset), newSuffix);
-        if (!data.path().equals(departed)) {
-            data.moveTo(departed);
+        Path deleted = LogFiles.withSuffix(LogFiles.log(directory, baseOffset), newSuffix);
+        if (!data.path().equals(deleted)) {
+            data.moveTo(deleted);
         }
         moveIndexes(newSuffix);
         if (withSnapshot) {
@@ -120,7 +121,7 @@ final class SegmentFileSet {
         }
     }
 
-    /** Deletes what {@link #renameForDeletion} gave other names. */
+    /** Deletes the files that {@link #renameForDeletion} renamed. */
     void delete(boolean withSnapshot) throws IOException {
         disk.deleteIfExists(data.path());
         disk.deleteIfExists(index());

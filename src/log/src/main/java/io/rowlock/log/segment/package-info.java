@@ -1,4 +1,4 @@
-/** TODO */
+/** Active, closed and deleted segments, and the files that belong to them. */
 @NullMarked
 package io.rowlock.log.segment;
 

@@ -140,7 +140,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void whatIsWholeIsToldInFull() throws IOException {
+    void reportsAnIntactDirectoryInFull() throws IOException {
         for (boolean clean : new boolean[] {true, false}) {
             write(true, clean);
             PartitionReport report = check();
@@ -197,7 +197,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void itGoesOnBehindDamageAndFindsTheNext() throws IOException {
+    void continuesAfterDamageAndFindsMore() throws IOException {
         write(true, false);
         overwrite(FIRST, 2L * BATCH + 40, 99, 99);
         overwrite(FIRST, 6L * BATCH + 40, 99, 99);
@@ -233,7 +233,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aWholeBatchLessThanWasSyncedIsFound() throws IOException {
+    void aMissingSyncedBatchIsFound() throws IOException {
         write(true, false);
         cut(LAST, 2L * BATCH);
         assertThat(check().findings()).filteredOn(Finding::isDamage).anySatisfy(found -> {
@@ -245,10 +245,10 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aClosedSegmentThatWasCutIsFoundEvenAboveTheRecoveryPoint() throws IOException {
+    void aTruncatedClosedSegmentIsFoundEvenAboveTheRecoveryPoint() throws IOException {
         write(false, false);
         cut(MIDDLE, 9L * BATCH + 9);
-        assertDamaged(MIDDLE, 9L * BATCH, 19, "ends within a batch's header");
+        assertDamaged(MIDDLE, 9L * BATCH, 19, "ends inside a batch header");
     }
 
     @Test
@@ -258,29 +258,29 @@ class DirectoryCheckTest {
         assertThat(check().findings()).filteredOn(Finding::isDamage).anySatisfy(found -> {
             assertThat(found.file()).isEqualTo(FIRST);
             assertThat(found.position()).isEqualTo(9L * BATCH);
-            assertThat(found.problem()).contains("claims offsets 9 to 9 where 9 to 8 must come");
+            assertThat(found.problem()).contains("has offsets 9 to 9, expected 9 to 8");
         });
     }
 
     @Test
-    void indexEntriesThatPointNowhereOrSayWhatIsNotSoAreFound() throws IOException {
+    void wrongOffsetIndexEntriesAreFound() throws IOException {
         Path index = sibling(FIRST, ".index");
         write(true, false);
         overwrite(index, 3 * 8 + 7, 1);
         assertDamaged(index, 3 * 8, 4, "where no batch begins");
         write(true, false);
         overwrite(index, 3 * 8 + 3, 9);
-        assertDamaged(index, 3 * 8, 9, "ends with offset 9, and it ends with 4");
+        assertDamaged(index, 3 * 8, 9, "ends with offset 9, but it ends with 4");
         write(true, false);
         cut(index, 3 * 8 + 5);
-        assertDamaged(index, 3 * 8, 0, "ends within an entry");
+        assertDamaged(index, 3 * 8, 0, "ends inside an entry");
         write(true, false);
         overwrite(index, 9 * 8, 0, 0, 0, 10, 0, 1, 0, 0);
-        assertDamaged(index, 9 * 8, 10, "behind the last batch");
+        assertDamaged(index, 9 * 8, 10, "past the last batch");
     }
 
     @Test
-    void timeIndexEntriesThatSayWhatIsNotSoAreFound() throws IOException {
+    void wrongTimeIndexEntriesAreFound() throws IOException {
         Path index = sibling(FIRST, ".timeindex");
         write(true, false);
         overwrite(index, 2 * 12 + 7, 0);
@@ -291,17 +291,17 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void indexesThatTheNextStartMakesAnewAreNoDamage() throws IOException {
+    void indexesThatTheNextStartRebuildsAreNoDamage() throws IOException {
         write(false, false);
         overwrite(sibling(LAST, ".index"), 7, 1);
-        assertNoted(sibling(LAST, ".index"), "the next start makes it anew");
+        assertNoted(sibling(LAST, ".index"), "the next start rebuilds it");
         write(true, false);
         disk.deleteIfExists(sibling(FIRST, ".index"));
         assertNoted(sibling(FIRST, ".index"), "missing");
     }
 
     @Test
-    void moreThanWasThereWhenTheLogWasClosedIsFound() throws IOException {
+    void recordsAppendedAfterACleanShutdownAreFound() throws IOException {
         write(true, true);
         try (DiskFile out = disk.openOrCreate(LAST)) {
             ByteBuf more = batch(RECORDS);
@@ -314,16 +314,16 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void whatStandsBesideTheSegmentsIsReadToo() throws IOException {
+    void epochsSnapshotsAndMetadataAreChecked() throws IOException {
         write(true, true);
         overwrite(DIRECTORY.resolve("leader-epoch-checkpoint"), 0, 'x');
-        assertDamaged(DIRECTORY.resolve("leader-epoch-checkpoint"), 0, -1, "no list of leader epochs");
+        assertDamaged(DIRECTORY.resolve("leader-epoch-checkpoint"), 0, -1, "not a valid leader epoch checkpoint");
         write(true, true);
         disk.flipBit(sibling(MIDDLE, ".snapshot"), 20, 1);
-        assertDamaged(sibling(MIDDLE, ".snapshot"), 0, 10, "no whole snapshot");
+        assertDamaged(sibling(MIDDLE, ".snapshot"), 0, 10, "not a valid producer snapshot");
         write(false, false);
         disk.flipBit(sibling(MIDDLE, ".snapshot"), 20, 1);
-        assertNoted(sibling(MIDDLE, ".snapshot"), "no whole snapshot");
+        assertNoted(sibling(MIDDLE, ".snapshot"), "not a valid producer snapshot");
         write(true, true);
         overwrite(DIRECTORY.resolve("partition.metadata"), 0, 'x');
         assertDamaged(DIRECTORY.resolve("partition.metadata"), 0, -1, "topic id");
@@ -347,7 +347,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void whatBelongsToNoPartitionIsNamedToo() throws IOException {
+    void filesOutsidePartitionsAreReported() throws IOException {
         write(true, true);
         disk.createDirectories(ROOT.resolve("old-0.abc-delete"));
         disk.createDirectories(ROOT.resolve("other-0.abc-stray"));
@@ -359,7 +359,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aPartitionWhoseDirectoryIsGoneIsMissed() throws IOException {
+    void aMissingPartitionDirectoryIsReported() throws IOException {
         write(true, false);
         disk.move(DIRECTORY, ROOT.resolve("elsewhere"));
         DirectoryReport report = new DirectoryCheck(disk, ROOT).run(any -> true, Runnable::run);
@@ -400,7 +400,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void theCommandTellsPeopleAndPrograms() throws IOException {
+    void theCommandPrintsTextAndJson() throws IOException {
         write(true, true);
         assertThat(command("/data")).isEqualTo(CheckCommand.INTACT);
         assertThat(out()).contains("orders-3: whole", "offsets 0 to 23", "3 segments", "23 batches", ": whole.");
@@ -417,7 +417,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void theCommandLooksOnlyAtWhatIsWanted() throws IOException {
+    void theCommandChecksOnlyTheSelectedPartitions() throws IOException {
         write(true, true);
         disk.flipBit(FIRST, 50, 1);
         assertThat(command("/data", new Options("orders", 3, false, false))).isEqualTo(CheckCommand.DAMAGED);
@@ -427,7 +427,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void theCommandRefusesADirectoryThatANodeUses() throws IOException {
+    void theCommandRejectsADirectoryThatANodeUses() throws IOException {
         write(true, false);
         LogDirectory held = LogDirectory.open(new LogEnvironment(disk, clock, new SimRandom(1)), ROOT);
         assertThat(command("/data")).isEqualTo(CheckCommand.NOT_CHECKED);
@@ -440,7 +440,7 @@ class DirectoryCheckTest {
     void theCommandRejectsOtherDirectories() throws IOException {
         disk.createDirectories(Path.of("/empty"));
         assertThat(command("/empty")).isEqualTo(CheckCommand.NOT_CHECKED);
-        assertThat(err()).contains("no data directory");
+        assertThat(err()).contains("not a Rowlock data directory");
         assertThat(command("/nowhere")).isEqualTo(CheckCommand.NOT_CHECKED);
     }
 }

@@ -87,7 +87,7 @@ class BatchFilterTest {
     }
 
     @Test
-    void theLastOfEachKeyStaysAndWhatHasNoKeyGoes() throws InvalidRecordsException {
+    void retainsTheLastRecordOfEachKeyAndRemovesRecordsWithoutKeys() throws InvalidRecordsException {
         RecordBatch batch = batch(at(10).add(1, bytes("a"), VALUE)
                 .add(1, bytes("b"), VALUE)
                 .add(1, bytes(null), VALUE)
@@ -102,7 +102,7 @@ class BatchFilterTest {
     }
 
     @Test
-    void aTombstoneGoesWhenItsHorizonHasCome() throws InvalidRecordsException {
+    void removesATombstoneAtItsDeleteHorizon() throws InvalidRecordsException {
         RecordBatch batch = batch(at(10).add(1, bytes("a"), null));
         assertThat(kept(retention(100), batch)).as("no horizon yet").containsExactly(10L);
         assertThat(kept(retention(100), withHorizon(batch, NOW + 1))).containsExactly(10L);
@@ -115,7 +115,7 @@ class BatchFilterTest {
     }
 
     @Test
-    void whatWasAbortedGoesAndItsMarkerOnlyLater() throws InvalidRecordsException {
+    void removesAbortedRecordsBeforeTheirMarker() throws InvalidRecordsException {
         RecordBatch aborted = transactional(10, 7);
         RecordBatch committed = transactional(11, 8);
         RecordBatch abort = marker(12, 7, 0);

@@ -30,7 +30,7 @@ class CleanableRangeTest {
     }
 
     @Test
-    void whatIsNotStableIsLeftAlone() {
+    void skipsSegmentsAboveTheLastStableOffset() {
         assertThat(range(0, 1300, HALF).until()).isEqualTo(1300);
         assertThat(range(0, 1299, HALF).until()).isEqualTo(1200);
         assertThat(range(0, 1099, HALF).isDue(HALF)).isFalse();
@@ -73,7 +73,7 @@ class CleanableRangeTest {
     }
 
     @Test
-    void neighboursBecomeOneUpToTheLimits() {
+    void mergesAdjacentSegmentsUpToTheLimits() {
         assertThat(SegmentGroups.of(THREE, 400, 4096, 1 << 20)).containsExactly(3);
         assertThat(SegmentGroups.of(THREE, 399, 4096, 1 << 20)).containsExactly(2, 1);
         assertThat(SegmentGroups.of(THREE, 99, 4096, 1 << 20)).containsExactly(1, 1, 1);

@@ -19,7 +19,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What was written to a compacted log, and what may be missing of it. */
+/** A model of the records written to a compacted log, and of those that compaction may remove. */
 final class CompactionModel {
 
     /** A record as it was written; the value is null for a tombstone. */

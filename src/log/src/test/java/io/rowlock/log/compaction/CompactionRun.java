@@ -5,7 +5,7 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.PartitionLog;
 import java.io.IOException;
 
-/** A compaction of a log, carried out in one thread. */
+/** Runs a compaction on the calling thread. */
 public final class CompactionRun {
 
     private final PartitionLog log;

@@ -39,9 +39,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One compacted log: written to, compacted in steps between which other things happen, crashed at any operation of the disk and
- * opened again, as a seed decides. After each compaction and each start it is compared, record for record, with what was
- * written and the rules of Kafka.
+ * Runs random writes, compaction steps and crashes on one compacted log, as the seed decides. After each compaction and
+ * each start, it compares every record with the writes and with Kafka's rules.
  */
 final class CompactionSimulation {
 

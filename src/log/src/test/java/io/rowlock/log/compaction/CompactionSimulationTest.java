@@ -14,7 +14,7 @@ class CompactionSimulationTest {
     private static final int HISTORIES = Tier.choose(80, 500);
 
     @Test
-    void keepsWhatKafkaKeepsAcrossCrashes() throws IOException, InvalidRecordsException {
+    void retainsTheSameRecordsAsKafkaAcrossCrashes() throws IOException, InvalidRecordsException {
         int compactions = 0;
         int crashes = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {

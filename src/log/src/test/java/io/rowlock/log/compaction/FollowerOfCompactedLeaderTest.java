@@ -31,7 +31,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A follower gets batches with holes between them where its leader was compacted. */
+/** A follower of a compacted leader, whose batches have offset gaps between them. */
 class FollowerOfCompactedLeaderTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");
@@ -44,7 +44,7 @@ class FollowerOfCompactedLeaderTest {
     private final LogEnvironment environment = new LogEnvironment(disk, new SimClock(), new SimRandom(1));
 
     @Test
-    void keepsWhatItSyncedBehindAHoleWhereASegmentBegins() throws IOException {
+    void retainsSyncedRecordsAfterAGapAtASegmentStart() throws IOException {
         PartitionLog log = open(0);
         for (long offset : new long[] {0, 1, 7, 9, 30, 31, 100}) {
             log.appendAsFollower(at(offset));
@@ -57,7 +57,7 @@ class FollowerOfCompactedLeaderTest {
     }
 
     @Test
-    void aSegmentBeginsWhereTheLogEndedAndReadsInTheHoleGiveWhatFollows() throws IOException {
+    void aSegmentStartsAtTheLogEndAndReadsInTheGapReturnTheNextBatch() throws IOException {
         PartitionLog log = open(0);
         for (long offset : new long[] {0, 1, 7, 9, 30}) {
             log.appendAsFollower(at(offset));
@@ -77,7 +77,7 @@ class FollowerOfCompactedLeaderTest {
 
     /** Offsets in a segment are kept as 32-bit distances from its base. */
     @Test
-    void aBatchThatASegmentFromTheLogsEndCannotReachBeginsItsOwn() throws IOException {
+    void aBatchWhoseRelativeOffsetWouldOverflowStartsItsOwnSegment() throws IOException {
         long furthest = 2L + Integer.MAX_VALUE;
         for (long offset : new long[] {furthest - 1, furthest, furthest + 1, 5 * furthest}) {
             PartitionLog log = open(0);
@@ -104,7 +104,7 @@ class FollowerOfCompactedLeaderTest {
     }
 
     @Test
-    void aLogCutWithinAHoleIsOpenedAgain() throws IOException {
+    void aLogTruncatedInAGapCanBeReopened() throws IOException {
         for (long cut : new long[] {2, 3, 6, 7}) {
             PartitionLog log = open(0);
             for (long offset : new long[] {0, 1, 7, 9, 30}) {

@@ -71,7 +71,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aPowerLossIsRememberedUntilTheClusterKnows() throws IOException {
+    void aPossibleLossPersistsUntilItIsReported() throws IOException {
         UnsyncedTopics topic = UnsyncedTopics.of(TOPIC);
         LogDirectory first = openAndExpectLoss(UnsyncedTopics.NONE);
         first.addUnsyncedTopics(topic);
@@ -94,7 +94,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void whatIsSyncedBeforeItIsAcknowledgedIsNotLost() throws IOException {
+    void topicsSyncedBeforeTheAcknowledgementAreNotLost() throws IOException {
         openAndExpectLoss(UnsyncedTopics.NONE).close();
         disk.losePower();
         openAndExpectLoss(UnsyncedTopics.NONE).close();
@@ -136,7 +136,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void listsPartitionsAndPurgesWhatIsDeleted() throws IOException {
+    void listsPartitionsAndPurgesDeletedOnes() throws IOException {
         try (LogDirectory directory = LogDirectory.open(environment, ROOT)) {
             PartitionLog log = open(directory);
             log.stage(Batches.plain(3, 1), 1, AppendOrigin.CLIENT);
@@ -164,7 +164,7 @@ class LogDirectoryTest {
 
     /** Whether the node goes on or dies between: deleting writes no checkpoints, which are those of all partitions. */
     @Test
-    void tellsWhatFilesHoldOfALogThatIsNotOpen() throws IOException {
+    void reportsTheSizeOfALogThatIsNotOpen() throws IOException {
         try (LogDirectory directory = LogDirectory.open(environment, ROOT)) {
             assertThat(directory.bytesOnDisk(PARTITION)).isZero();
             PartitionLog log = open(directory);
@@ -179,7 +179,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void whatIsPutAsideOrDeletedHasANameThatFileSystemsTake(@TempDir Path real) throws IOException {
+    void strayAndDeletedNamesFitTheFileSystemLimit(@TempDir Path real) throws IOException {
         LogEnvironment onDisk = new LogEnvironment(new RealDisk(), new SimClock(), new SimRandom(3));
         TopicPartition longest = new TopicPartition("x".repeat(249), 99_999);
         try (LogDirectory directory = LogDirectory.open(onDisk, real)) {
@@ -290,7 +290,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void spareSpaceIsGivenUpOnceAndMadeAgainWhenThereIsRoom() throws IOException {
+    void spareSpaceIsReleasedOnceAndReservedAgain() throws IOException {
         LogDirectory directory = LogDirectory.open(environment, ROOT);
         Path spare = ROOT.resolve(SpareSpace.FILE);
         assertThat(disk.readAll(spare)).hasSize(SpareSpace.STEP_BYTES);

@@ -15,7 +15,7 @@ class LeaderEpochsTest {
             LeaderEpochs.NONE.assign(2, 10).assign(5, 20).assign(6, 30);
 
     @Test
-    void answersAsKafkaDoes() {
+    void returnsTheSameEndOffsetsAsKafka() {
         assertThat(LeaderEpochs.NONE.endOffsetFor(0, 7)).isEqualTo(EpochEnd.UNKNOWN);
         assertThat(epochs.endOffsetFor(-1, 40)).isEqualTo(EpochEnd.UNKNOWN);
         assertThat(epochs.endOffsetFor(1, 40)).isEqualTo(new EpochEnd(1, 10));
@@ -46,7 +46,7 @@ class LeaderEpochsTest {
     }
 
     @Test
-    void cutsAtBothEnds() {
+    void truncatesAtBothEnds() {
         assertThat(epochs.truncateFromEnd(31)).isSameAs(epochs);
         assertThat(epochs.truncateFromEnd(30)).hasToString("epochs [2, 5] from [10, 20]");
         assertThat(epochs.truncateFromEnd(10).isEmpty()).isTrue();
@@ -58,7 +58,7 @@ class LeaderEpochsTest {
     }
 
     @Test
-    void takesTheBatchesWordForIt() {
+    void batchesOverrideTheCache() {
         assertThat(epochs.correct(5, 25)).isSameAs(epochs);
         assertThat(epochs.correct(6, 25)).hasToString("epochs [2, 5, 6] from [10, 20, 25]");
         assertThat(epochs.correct(5, 35)).hasToString("epochs [2, 5] from [10, 20]");
@@ -89,7 +89,7 @@ class LeaderEpochsTest {
                 "0\n2\n1 5\n1 6\n",
                 "0\n2\n1 5\n2 5\n"
             })
-    void refusesOtherFiles(String text) {
+    void rejectsOtherFiles(String text) {
         assertThat(LeaderEpochs.decode(text.getBytes(StandardCharsets.UTF_8))).isNull();
     }
 }

@@ -61,7 +61,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void aBoundBelowOneIsRefused() {
+    void aBoundBelowOneIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> new FileHandleCache(0));
         assertThat(new FileHandleCache(1).max()).isEqualTo(1);
     }
@@ -80,7 +80,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void whatWasWrittenIsSyncedBeforeItIsClosed() throws IOException {
+    void aWrittenFileIsSyncedBeforeItIsClosed() throws IOException {
         openFiles = new FileHandleCache(1);
         SegmentFile file = written("first");
         disk.syncDirectory(ROOT);
@@ -105,7 +105,7 @@ class FileHandleCacheTest {
 
     /** It may be an event loop, and the file another partition's. */
     @Test
-    void whoReadsSyncsNoOtherFile() throws IOException {
+    void aReaderSyncsNoOtherFile() throws IOException {
         openFiles = new FileHandleCache(1);
         SegmentFile[] read = {synced("a"), synced("b"), synced("c")};
         SegmentFile unsynced = written("unsynced");
@@ -123,7 +123,7 @@ class FileHandleCacheTest {
 
     /** Once a sixteenth more are open, who writes has one synced: at a bound of 16, with the 18th. */
     @Test
-    void whoWritesExceedsTheBoundByASixteenthBeforeItSyncsAnother() throws IOException {
+    void aWriterExceedsTheLimitByASixteenthBeforeItSyncsAnotherFile() throws IOException {
         openFiles = new FileHandleCache(16);
         List<SegmentFile> files = new ArrayList<>();
         for (int i = 1; i <= 17; i++) {
@@ -143,7 +143,7 @@ class FileHandleCacheTest {
 
     /** Whoever looks at a file takes its second chance away, which shows how far a search went. */
     @Test
-    void oneTooManyHasOnlyAFewOfTheOthersLookedAt() throws IOException {
+    void aSmallExcessExaminesOnlyAFewFiles() throws IOException {
         openFiles = new FileHandleCache(1_000);
         List<SegmentFile> files = new ArrayList<>();
         for (int i = 0; i <= 1_000; i++) {
@@ -167,7 +167,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void whatWasUsedLatelyGetsASecondChance() throws IOException {
+    void aRecentlyUsedFileGetsASecondChance() throws IOException {
         openFiles = new FileHandleCache(3);
         SegmentFile[] files = {synced("a"), synced("b"), synced("c")};
         SegmentFile fourth = synced("d");
@@ -238,7 +238,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void aDeletedFileIsReadOnByWhoeverHasIt() throws IOException {
+    void aDeletedFileStaysReadableForItsReaders() throws IOException {
         SegmentFile file = synced("read");
         assertThat(file.tryRetain()).isTrue();
         assertThat(file.tryClose(true)).isTrue();
@@ -255,7 +255,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void aRetiredFileThatNobodyReadsIsClosed() throws IOException {
+    void aRetiredFileWithoutReadersIsClosed() throws IOException {
         SegmentFile file = written("unread");
         file.retire();
         assertThat(openFiles.open()).isZero();
@@ -272,7 +272,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void aFileThatSomebodyTookAwayIsNotReplacedByAnEmptyOne() throws IOException {
+    void aRemovedFileIsNotReplacedByAnEmptyOne() throws IOException {
         SegmentFile file = synced("taken");
         assertThat(file.tryClose(true)).isTrue();
         disk.deleteIfExists(file.path());
@@ -282,7 +282,7 @@ class FileHandleCacheTest {
     }
 
     @Test
-    void whatIsNotUsedIsClosedInTheSecondRound() throws IOException {
+    void anIdleFileIsClosedByTheSecondCheck() throws IOException {
         SegmentFile idle = synced("idle");
         SegmentFile unsynced = written("unsynced");
         openFiles.closeIdle();

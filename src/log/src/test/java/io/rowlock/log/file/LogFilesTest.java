@@ -42,7 +42,7 @@ class LogFilesTest {
                 "-0000000000000001234.log",
                 "00000000000000001234.log.deleted"
             })
-    void otherNamesAreNone(String name) {
+    void rejectsOtherNames(String name) {
         assertThat(LogFiles.offsetOf(name, ".log")).isEqualTo(-1);
     }
 

@@ -30,7 +30,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A process that starts after a failed sync on a machine that did not: what it counts as synced survives that machine's end. */
+/**
+ * A restart without a reboot after a failed sync: the data that the new process counts as synced must survive a power
+ * loss.
+ */
 class SyncFailureMarkerTest {
 
     /** Each of them is told, for a hundred machines. */
@@ -121,12 +124,12 @@ class SyncFailureMarkerTest {
     }
 
     @AfterEach
-    void logAgain() {
+    void restoreLogging() {
         quiet.close();
     }
 
     @Test
-    void theNextProcessWritesAnewWhatWasLost() throws IOException {
+    void theNextProcessRewritesTheUnsyncedFiles() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             Machine machine = new Machine(seed);
             machine.failSync(new DiskFaults(0, 1000));
@@ -137,7 +140,7 @@ class SyncFailureMarkerTest {
     }
 
     @Test
-    void whereNoWordOfItCouldBeLeftTheNextProcessHearsItFromOthers() throws IOException {
+    void theNextProcessCanSetAMarkerThatCouldNotBeWritten() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             Machine machine = new Machine(seed);
             machine.failSync(new DiskFaults(0, 1000).withFailedNames(1000));
@@ -149,7 +152,7 @@ class SyncFailureMarkerTest {
     }
 
     @Test
-    void whatWasSyncedInEarlierSegmentsIsLeftAlone() throws IOException {
+    void earlierSyncedSegmentsAreNotRewritten() throws IOException {
         Machine machine = new Machine(1);
         PartitionLog log = machine.open();
         append(log, WRITTEN);
@@ -163,7 +166,7 @@ class SyncFailureMarkerTest {
     }
 
     @Test
-    void aPartitionWithoutALogIsNotDoubted() throws IOException {
+    void aPartitionWithoutALogIsNotMarked() throws IOException {
         Machine machine = new Machine(1);
         machine.directory.markSyncFailed(PARTITION);
         assertThat(machine.disk.exists(DIRECTORY)).isFalse();

@@ -17,7 +17,7 @@ class IndexTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 255, 256, 257, 513})
-    void memoryAndFileSayTheSame(int count) throws IOException {
+    void memoryAndFileAgree(int count) throws IOException {
         OffsetIndexEntries entries = new OffsetIndexEntries();
         for (int i = 0; i < count; i++) {
             entries.append(i * 10 + 5, (i + 1) * 100);

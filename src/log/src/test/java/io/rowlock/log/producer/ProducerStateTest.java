@@ -32,7 +32,7 @@ class ProducerStateTest {
 
     /** The first one was refused by a replica that did not lead yet; all come again in order. */
     @Test
-    void aSecondBatchThatComesFirstShutsTheFirstOneNotOut() {
+    void aSecondBatchThatArrivesFirstDoesNotBlockTheFirst() {
         assertRejected(batch(ID, 0, 17, 1), ErrorCode.NOT_LEADER_OR_FOLLOWER);
         assertRejected(batch(ID, 0, 18, 1), ErrorCode.NOT_LEADER_OR_FOLLOWER);
         append(ID, 0, 0, 17);
@@ -42,7 +42,7 @@ class ProducerStateTest {
 
     /** As after a topic was deleted and made anew, with whose sequences they go on. */
     @Test
-    void thousandsOfUnknownProducersAreNotRefusedForEver() {
+    void thousandsOfUnknownProducersAreNotRejectedForEver() {
         for (int sequence = 17; sequence < 22; sequence++) {
             for (int id = 0; id < 3000; id++) {
                 assertRejected(batch(id, 0, sequence, 1), ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -55,7 +55,7 @@ class ProducerStateTest {
 
     /** What it wrote was cut, and may come again from the beginning. */
     @Test
-    void aCutLogRefusesOnceMore() {
+    void aTruncatedLogRejectsOnceMore() {
         assertRejected(batch(ID, 0, 17, 1), ErrorCode.NOT_LEADER_OR_FOLLOWER);
         state.clear();
         assertRejected(batch(ID, 0, 17, 1), ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -71,7 +71,7 @@ class ProducerStateTest {
     }
 
     @Test
-    void knowsTheLastFiveBatchesAgain() {
+    void detectsDuplicatesOfTheLastFiveBatches() {
         for (int i = 0; i < 6; i++) {
             append(ID, 0, i * 2, 2);
         }
@@ -109,7 +109,7 @@ class ProducerStateTest {
     }
 
     @Test
-    void forgetsTheSilentAndTheOldest() {
+    void removesExpiredAndLeastRecentProducers() {
         append(1, 0, 0, 1);
         state.expire(1007);
         assertThat(state.count()).isEqualTo(1);
@@ -170,7 +170,7 @@ class ProducerStateTest {
     }
 
     @Test
-    void damagedSnapshotsAreNone() {
+    void damagedSnapshotsAreRejected() {
         append(ID, 2, 0, 2);
         byte[] snapshot = state.encode();
         for (int i = 0; i < snapshot.length; i++) {

@@ -36,7 +36,7 @@ class LogRecoveryTest {
     private static final LogConfig CONFIG = new LogConfig(5 * BATCH, 1000, 0, 0, 1 << 20, TimestampType.CREATE_TIME);
 
     @Test
-    void cutsATailTornAtAnyByte() throws IOException {
+    void truncatesATailTornAtAnyByte() throws IOException {
         for (int bytes = 0; bytes <= 3 * BATCH; bytes++) {
             SimDisk disk = withBatches(3);
             try (DiskFile file = disk.openOrCreate(FIRST)) {
@@ -110,7 +110,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void makesLostIndexesAndEpochsAnew() throws IOException {
+    void rebuildsLostIndexesAndEpochs() throws IOException {
         SimDisk disk = withBatches(12);
         byte[] index = disk.readAll(LogFiles.index(DIRECTORY, 0));
         byte[] times = disk.readAll(LogFiles.timeIndex(DIRECTORY, 0));
@@ -153,7 +153,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void aLogThatEndsBeforeItsStartBeginsAnewThere() throws IOException {
+    void aLogThatEndsBelowItsStartOffsetRestartsThere() throws IOException {
         PartitionLog beyond = open(withBatches(12), new LogOpenContext(false, 0, 70, (recoveryPoint, logStart) -> {}));
         assertThat(beyond.view().logStartOffset()).isEqualTo(70);
         assertThat(beyond.view().logEndOffset()).isEqualTo(70);
@@ -177,7 +177,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void aLogThatWasCutToNothingClaimsNoEpoch() throws IOException {
+    void aFullyTruncatedLogHasNoEpoch() throws IOException {
         for (int how = 0; how < 2; how++) {
             SimDisk disk = withBatches(12);
             PartitionLog log = open(disk, 0);

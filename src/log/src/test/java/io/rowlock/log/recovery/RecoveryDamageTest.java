@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a start reads, and what it makes of files beside the batches that are missing or wrong. */
+/** How much recovery reads, and how it handles missing or damaged indexes, snapshots and epoch files. */
 class RecoveryDamageTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");
@@ -80,7 +80,7 @@ class RecoveryDamageTest {
 
     @ParameterizedTest
     @MethodSource("everyFileAndDamage")
-    void makesAnewWhatIsMissingOrWrongPastTheRecoveryPoint(Path file, Damage damage) throws IOException {
+    void rebuildsMissingOrWrongFilesPastTheRecoveryPoint(Path file, Damage damage) throws IOException {
         SimDisk disk = written();
         byte[] before = disk.readAll(file);
         damage(disk, file, damage);
@@ -146,7 +146,7 @@ class RecoveryDamageTest {
     }
 
     @Test
-    void anOperatorCutsACorruptLogAsTheMessageSays() throws IOException {
+    void anOperatorCanTruncateACorruptLogAsAdvised() throws IOException {
         SimDisk disk = written();
         Path file = LogFiles.log(DIRECTORY, 10);
         disk.flipBit(file, BATCH + 100, 3);
@@ -164,7 +164,7 @@ class RecoveryDamageTest {
     }
 
     @Test
-    void aReadThatFailsIsNoAnswer() throws IOException {
+    void aFailedReadThrows() throws IOException {
         SimDisk disk = written();
         disk.setFaults(DiskFaults.NONE.withFailedReads(1000));
         LogOpenContext opening = new LogOpenContext(false, 0, 0, (point, start) -> {});
@@ -184,7 +184,7 @@ class RecoveryDamageTest {
 
     /** A follower refuses an answer that ends within a batch, and would ask for the same one for ever. */
     @Test
-    void answersEndWithAWholeBatchWhateverPositionsAnIndexHas() throws IOException {
+    void readsEndAtABatchBoundaryDespiteACorruptIndex() throws IOException {
         SimDisk disk = written();
         for (int entry = 0; entry < OF_A_SEGMENT - 1; entry++) {
             disk.flipBit(LogFiles.index(DIRECTORY, 10), (entry + 1) * OffsetIndex.ENTRY_BYTES - 1, 2);

@@ -18,13 +18,13 @@ class TornTailDetectorTest {
     private static final int TAIL = 100_000;
 
     @Test
-    void zerosAtTheEndOfTheLargestSegmentAreTheWorkOfACrash(@TempDir Path directory) throws IOException {
+    void zerosAtTheEndOfTheLargestSegmentAreATornWrite(@TempDir Path directory) throws IOException {
         assertThat(isWorkOfCrash(directory, (byte) 0)).isTrue();
     }
 
     /** Each byte says 2, also the one for the format's version. */
     @Test
-    void aBatchThatTheLargestSegmentCutsOffIsTheWorkOfACrash(@TempDir Path directory) throws IOException {
+    void anIncompleteLastBatchOfTheLargestSegmentIsATornWrite(@TempDir Path directory) throws IOException {
         assertThat(isWorkOfCrash(directory, (byte) 2)).isTrue();
     }
 

@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** Which segments go, at the very bounds of Kafka's rules. */
+/** Tests Kafka's retention rules at their boundaries. */
 class RetentionPolicyTest {
 
     private static final long NOW = 1_000_000;
@@ -68,7 +68,7 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void theActiveSegmentGoesToo() throws IOException {
+    void theActiveSegmentIsDeletedToo() throws IOException {
         assertThat(firstKept(THREE, 30, 100, UNLIMITED)).isEqualTo(20);
         assertThat(firstKept(THREE, 30, 99, UNLIMITED)).isEqualTo(30);
         assertThat(firstKept(THREE, 30, 0, UNLIMITED)).isEqualTo(30);
@@ -97,7 +97,7 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void aSegmentGoesIfTheRestIsStillAsLargeAsTheLimit() throws IOException {
+    void aSegmentIsDeletedIfTheRestStillReachesTheLimit() throws IOException {
         assertThat(firstKept(THREE, 30, UNLIMITED, 199)).isEqualTo(10);
         assertThat(firstKept(THREE, 30, UNLIMITED, 200)).isEqualTo(10);
         assertThat(firstKept(THREE, 30, UNLIMITED, 201)).isZero();
@@ -106,7 +106,7 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void nothingAtTheHighWatermarkGoes() throws IOException {
+    void nothingAtTheHighWatermarkIsDeleted() throws IOException {
         assertThat(firstKept(THREE, 9, 0, 0)).isZero();
         assertThat(firstKept(THREE, 10, 0, 0)).isEqualTo(10);
         assertThat(firstKept(THREE, 11, 0, 0)).isEqualTo(10);
@@ -121,7 +121,7 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void whatIsOnlyCompactedLosesOnlyWhatLiesBelowTheLogStart() throws IOException {
+    void aCompactOnlyLogDeletesOnlySegmentsBelowTheLogStart() throws IOException {
         RetentionConfig compacted = new RetentionConfig(false, 0, 0, 0);
         assertThat(RetentionPolicy.firstRetainedOffset(THREE, 30, compacted, NOW, (i, cutoff) -> true))
                 .isZero();
@@ -133,14 +133,14 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void sizeCountsWithoutWhatLiesBelowTheLogStart() throws IOException {
+    void theSizeExcludesSegmentsBelowTheLogStart() throws IOException {
         Log log = new Log(10, THREE.sizes(), THREE.timestamps());
         assertThat(firstKept(log, 30, UNLIMITED, 200)).isEqualTo(10);
         assertThat(firstKept(log, 30, UNLIMITED, 100)).isEqualTo(20);
     }
 
     @Property(seed = "1", tries = 500)
-    void whatGoesIsAlwaysAFirstPartThatMayGoAndIsAsLongAsItCanBe(
+    void deletesTheLongestDeletablePrefix(
             @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 50) Integer> sizes,
             @ForAll @LongRange(min = 0, max = 80) long highWatermark,
             @ForAll @LongRange(min = -1, max = 40) long millis,

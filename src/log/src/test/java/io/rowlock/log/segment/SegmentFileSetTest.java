@@ -35,7 +35,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Segments of one base offset come and go, as compaction of a log's start makes them: each has files of its own. */
+/** Repeated compaction creates segments with the same base offset. Each must use only its own files. */
 class SegmentFileSetTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");
@@ -65,7 +65,7 @@ class SegmentFileSetTest {
     }
 
     @Test
-    void theDeletionOfWhatLeftFirstKeepsWhatLeftSecond() throws IOException {
+    void deletingTheFirstReplacedSegmentSparesTheSecond() throws IOException {
         PartitionLog log = open();
         append(log, "one", 10);
         log.roll();
@@ -87,7 +87,7 @@ class SegmentFileSetTest {
     }
 
     @Test
-    void theNextStartRemovesWhatLeftTwice() throws IOException {
+    void theNextStartRemovesBothReplacedSegments() throws IOException {
         PartitionLog log = open();
         for (int i = 0; i < 3; i++) {
             append(log, "v" + i, 10);
@@ -104,7 +104,7 @@ class SegmentFileSetTest {
 
     /** An index of which the start is only in the file, and the file was given another name since. */
     @Test
-    void anOldViewOfARestingSegmentFindsItsWayByItsOwnIndexes() throws IOException {
+    void anOldViewOfAnIdleSegmentUsesItsOwnIndexes() throws IOException {
         PartitionLog log = open();
         append(log, "one", 20);
         log.releaseResourcesIfIdle();
@@ -133,7 +133,7 @@ class SegmentFileSetTest {
     }
 
     @Test
-    void aCheckpointFindsTheIndexesOfWhatLeftMeanwhile() throws IOException {
+    void aCheckpointFindsTheIndexesOfASegmentDeletedMeanwhile() throws IOException {
         PartitionLog log = open();
         append(log, "one", 10);
         SyncRequest beside = Objects.requireNonNull(log.captureCheckpoint());

@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * Makes of a batch what compaction leaves of it. Offsets, producer, sequences, leader epoch, kind and codec stay; the records
- * that are kept are copied as they are. Not thread-safe.
+ * Rebuilds a batch from the records that compaction retains. Offsets, producer, sequences, leader epoch, attributes and
+ * codec are preserved, and the records are copied unchanged. Not thread-safe.
  */
 public final class BatchRewriter {
 
@@ -19,13 +19,13 @@ public final class BatchRewriter {
     public BatchRewriter(RecordBatch source) {
         CompressionType type = source.compressionType();
         if (type == null) {
-            throw new IllegalArgumentException("unknown compression in attributes " + source.attributes());
+            throw new IllegalArgumentException("unknown compression type in batch attributes " + source.attributes());
         }
         this.source = source;
         this.compression = type;
     }
 
-    /** Keeps the record that {@code reader}, which reads the source, stands at. */
+    /** Retains the current record of {@code reader}, which must be reading the source batch. */
     public void retain(RecordReader reader) {
         ByteBuf record = reader.bytes();
         Varint.writeInt(records, record.readableBytes());
@@ -40,10 +40,10 @@ public final class BatchRewriter {
     }
 
     /**
-     * The batch of the records that were kept, in a buffer of its own on the heap.
+     * Builds the batch of the retained records in a new heap buffer.
      *
-     * @param deleteHorizon when its tombstones or markers may go (KIP-534), in milliseconds, if the source does not say so
-     *     already; {@link RecordBatch#NO_TIMESTAMP} for no new one
+     * @param deleteHorizon the time in milliseconds after which its tombstones or markers may be removed (KIP-534).
+     *     Ignored if the source has one; {@link RecordBatch#NO_TIMESTAMP} sets none
      */
     public ByteBuf build(long deleteHorizon) {
         int attributes = source.attributes();
@@ -59,7 +59,7 @@ public final class BatchRewriter {
         return seal(out);
     }
 
-    /** A batch without records that still says which offsets and sequences there were, as Kafka writes it. */
+    /** Builds an empty batch that preserves the offsets and sequences of {@code source}, as Kafka does. */
     public static ByteBuf empty(RecordBatch source) {
         int attributes = source.attributes() & ~RecordBatch.COMPRESSION_MASK & ~RecordBatch.DELETE_HORIZON_BIT;
         return seal(header(source, attributes, RecordBatch.NO_TIMESTAMP, source.maxTimestamp(), 0, 0));

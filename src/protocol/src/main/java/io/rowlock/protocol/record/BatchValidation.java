@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 
-/** What a validator found. */
+/** The result of validating a produced batch. */
 public sealed interface BatchValidation {
 
     /** The batch may be appended. */
@@ -13,18 +13,18 @@ public sealed interface BatchValidation {
     }
 
     /**
-     * Another batch may be appended in its place.
+     * A rewritten batch may be appended instead.
      *
-     * @param batch whose reference is the caller's
+     * @param batch the caller must release it
      */
     record Rewritten(ByteBuf batch) implements BatchValidation {}
 
     /**
-     * The batch must be refused as a whole.
+     * The whole batch is rejected.
      *
-     * @param error what the producer is told
-     * @param message why, for people
-     * @param recordErrors the records at fault (KIP-467), as far as they are known; bounded
+     * @param error the error code for the producer
+     * @param message the human-readable reason
+     * @param recordErrors a bounded list of the invalid records (KIP-467)
      */
     record Invalid(ErrorCode error, String message, List<RecordError> recordErrors) implements BatchValidation {
         public Invalid(ErrorCode error, String message) {
@@ -32,6 +32,6 @@ public sealed interface BatchValidation {
         }
     }
 
-    /** One record at fault: its place in the batch, from 0, and why. */
+    /** An invalid record: its zero-based index in the batch, and the reason. */
     record RecordError(int batchIndex, String message) {}
 }

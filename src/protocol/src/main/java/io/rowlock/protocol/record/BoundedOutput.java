@@ -3,7 +3,7 @@ package io.rowlock.protocol.record;
 import io.netty.buffer.ByteBuf;
 import java.io.OutputStream;
 
-/** Writes to a buffer up to a bound, and only counts what goes beyond it: nobody's output makes it grow further. */
+/** Writes to a buffer up to a size limit, and only counts the bytes beyond it. */
 final class BoundedOutput extends OutputStream {
 
     private final ByteBuf out;
@@ -30,7 +30,7 @@ final class BoundedOutput extends OutputStream {
         }
     }
 
-    /** How much there was to write, whether or not it fitted. */
+    /** The total bytes, including those beyond the limit. */
     long written() {
         return written;
     }

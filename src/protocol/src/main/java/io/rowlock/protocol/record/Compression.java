@@ -1,10 +1,9 @@
 package io.rowlock.protocol.record;
 
 /**
- * How records are to be compressed.
+ * A compression codec and its level.
  *
- * @param level the codec's effort, on the codec's own scale as Kafka's {@code compression.<codec>.level} has it; means nothing
- *     where the codec has no levels
+ * @param level as in Kafka's {@code compression.<codec>.level}; ignored by codecs without levels
  */
 public record Compression(CompressionType type, int level) {
 
@@ -16,7 +15,7 @@ public record Compression(CompressionType type, int level) {
 
     private static final int ZSTD_LEVEL = 3;
 
-    /** With the effort that Kafka's clients take unless they are told otherwise. */
+    /** Uses the default level of Kafka's clients. */
     public static Compression withDefaultLevel(CompressionType type) {
         return new Compression(
                 type,

@@ -3,7 +3,7 @@ package io.rowlock.protocol.record;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The codecs of a batch, with their ids in the attributes. */
+/** The compression codecs of a record batch, with their ids in the batch attributes. */
 public enum CompressionType {
     NONE(0),
     GZIP(1),
@@ -23,7 +23,7 @@ public enum CompressionType {
         return id;
     }
 
-    /** The codec with this id (0 to 7), or null for an id that Kafka has not given out. */
+    /** Returns the codec with this id (0 to 7), or null if Kafka has not assigned the id. */
     public static @Nullable CompressionType byId(int id) {
         return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
     }

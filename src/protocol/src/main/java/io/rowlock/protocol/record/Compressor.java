@@ -16,7 +16,7 @@ import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
 import net.jpountz.xxhash.XXHashFactory;
 import org.xerial.snappy.SnappyOutputStream;
 
-/** Writes a batch's records as its codec has them. */
+/** Compresses the records of a batch. */
 final class Compressor {
 
     private static final int BUFFER_BYTES = 8 * 1024;
@@ -24,7 +24,7 @@ final class Compressor {
     /** The frame does not say how much it holds. */
     private static final long SIZE_UNKNOWN = -1;
 
-    /** From this level on zstd would look back over 32 MiB and more, and take a gigabyte to do so. */
+    /** From this level on, zstd would use a window of at least 32 MiB and about 1 GB of memory. */
     private static final int ZSTD_LEVEL_OF_WIDE_WINDOWS = 20;
 
     private static final int ZSTD_WINDOW_LOG_MAX = 23;
@@ -38,7 +38,7 @@ final class Compressor {
                 compressed.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
             }
         } catch (IOException e) {
-            throw new IllegalStateException("a stream over memory failed", e);
+            throw new IllegalStateException("an in-memory stream failed", e);
         }
     }
 
@@ -53,7 +53,7 @@ final class Compressor {
         };
     }
 
-    /** Records come in small pieces, each of which would go across JNI. */
+    /** Buffers small writes, each of which would otherwise be a JNI call. */
     private static OutputStream buffered(OutputStream out) {
         return new BufferedOutputStream(out, BUFFER_BYTES);
     }

@@ -9,7 +9,9 @@ import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 import net.jpountz.lz4.LZ4FrameInputStream;
 
-/** Streams that open a batch's records. None of them allocates by what the compressed bytes merely claim. */
+/**
+ * Creates the streams that decompress a batch's records. None of them allocates memory based on an unverified length.
+ */
 final class Decompressor {
 
     private static final int BUFFER_BYTES = 8 * 1024;
@@ -17,9 +19,9 @@ final class Decompressor {
     private Decompressor() {}
 
     /**
-     * The plain bytes of {@code compressed}; closing the stream leaves the buffer's reference count alone.
+     * Returns a stream of the decompressed bytes. Closing it does not change the buffer's reference count.
      *
-     * @param blockBytesMax what may be opened at once where blocks have no bound of their own, as with snappy
+     * @param blockBytesMax the limit on a decompressed block, for codecs without their own limit, such as snappy
      */
     static InputStream open(CompressionType type, ByteBuf compressed, long blockBytesMax) throws IOException {
         InputStream in = new ByteBufInputStream(compressed);
@@ -32,7 +34,7 @@ final class Decompressor {
         };
     }
 
-    /** Readers ask for single bytes, which are dear across JNI. */
+    /** Buffers single-byte reads, each of which would otherwise be a JNI call. */
     private static InputStream buffered(InputStream in) {
         return new BufferedInputStream(in, BUFFER_BYTES);
     }

@@ -2,12 +2,12 @@ package io.rowlock.protocol.record;
 
 import java.io.Serial;
 
-/** The records inside a batch are not what the format, the codec or a bound asks for; the message says what is wrong. */
+/** Thrown when the records of a batch are malformed, cannot be decompressed, or exceed a limit. */
 public final class InvalidRecordsException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** Carries no stack trace: hostile input must not cost more than good input. */
+    /** Omits the stack trace, so that malformed input costs no more than valid input. */
     InvalidRecordsException(String message) {
         super(message, null, false, false);
     }

@@ -20,7 +20,7 @@ public final class RecordBatch {
     /** Bytes that {@link #batchLength()} leaves out: base offset and the length itself. */
     public static final int LENGTH_OVERHEAD = 12;
 
-    /** Where the magic byte stands, in this and every older format. */
+    /** The position of the magic byte, which is the same in all format versions. */
     public static final int MAGIC_INDEX = 16;
 
     public static final byte MAGIC = 2;
@@ -80,7 +80,7 @@ public final class RecordBatch {
         return buffer.getInt(start + LENGTH_INDEX);
     }
 
-    /** What the batch takes as a whole, by its own account. */
+    /** The total size according to the header. */
     public int sizeInBytes() {
         return batchLength() + LENGTH_OVERHEAD;
     }
@@ -115,7 +115,7 @@ public final class RecordBatch {
         return lastOffset() + 1;
     }
 
-    /** What the records' timestamp deltas count from, in milliseconds; {@link #deleteHorizon()} where that is set. */
+    /** The base of the records' timestamp deltas, in milliseconds. Equal to {@link #deleteHorizon()} if that is set. */
     public long baseTimestamp() {
         return buffer.getLong(start + BASE_TIMESTAMP_INDEX);
     }
@@ -183,8 +183,8 @@ public final class RecordBatch {
     }
 
     /**
-     * Says what kind of timestamp the batch carries and the largest one, and recomputes the checksum if that changed
-     * anything. Under {@link TimestampType#LOG_APPEND_TIME} every record counts as having {@code maxTimestamp}.
+     * Sets the timestamp type and the max timestamp, and recomputes the CRC if either changed. With
+     * {@link TimestampType#LOG_APPEND_TIME}, every record has {@code maxTimestamp}.
      */
     public void setTimestamp(TimestampType type, long maxTimestamp) {
         if (timestampType() == type && maxTimestamp() == maxTimestamp) {
@@ -199,7 +199,7 @@ public final class RecordBatch {
         buffer.setInt(start + CRC_INDEX, (int) computeCrc());
     }
 
-    /** Whether the header's checksum is that of the bytes. The whole batch must be in the buffer. */
+    /** Whether the stored CRC matches the bytes. The whole batch must be in the buffer. */
     public boolean hasValidCrc() {
         return crc() == computeCrc();
     }

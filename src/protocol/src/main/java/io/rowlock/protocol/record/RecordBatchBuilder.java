@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one batch: for what a node itself writes into a log, and for tests. Not thread-safe. */
+/** Builds one record batch, for a node's own writes and for tests. Not thread-safe. */
 public final class RecordBatchBuilder {
 
     private final ByteBuf records = Unpooled.buffer(256);

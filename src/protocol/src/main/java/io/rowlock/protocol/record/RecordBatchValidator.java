@@ -7,21 +7,21 @@ import io.rowlock.protocol.record.BatchValidation.Valid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether what a client produced to one partition may be appended: exactly one batch of format version 2 with a
- * plausible header and a right checksum, as Kafka asks of Produce version 3 and later. Immutable and thread-safe.
+ * Validates the framing and the header of the records produced to one partition. As in Kafka from Produce version 3 on,
+ * they must be exactly one batch of format version 2 with a valid CRC. Immutable and thread-safe.
  *
  * @param maxBatchBytes the topic's {@code max.message.bytes}
  */
 public record RecordBatchValidator(int maxBatchBytes) {
 
-    /** The least that a batch of any format claims: the header of one record in format version 0. */
+    /** The smallest valid length in any format: the record header of format version 0. */
     private static final int SHORTEST_LENGTH = 14;
 
     private static final Invalid NO_BATCH = new Invalid(ErrorCode.INVALID_RECORD, "there is no record batch");
 
     /**
-     * Looks at the header and the checksum only: lengths, counts, offsets and producer fields. Costs one pass over the bytes,
-     * for the checksum. What the records have to be is for {@link RecordContentValidator} to say.
+     * Checks the lengths, counts, offsets, producer fields and the CRC, in one pass over the bytes.
+     * {@link RecordContentValidator} checks the records.
      */
     public BatchValidation validate(ByteBuf records) {
         Invalid invalid = validateFrame(records);
@@ -31,15 +31,15 @@ public record RecordBatchValidator(int maxBatchBytes) {
         return invalid == null ? Valid.VALID : invalid;
     }
 
-    /** What is wrong with a batch whose frame is in order, or null. */
+    /** Checks the header of a correctly framed batch. Returns null if it is valid. */
     public @Nullable Invalid validateHeader(RecordBatch batch) {
         Invalid invalid = checkCounts(batch);
         return invalid == null ? checkAttributes(batch) : invalid;
     }
 
     /**
-     * Why this is not one whole batch with the right checksum and no larger than allowed, or null. In Kafka's order: what ends
-     * too early holds no batch, and only what cannot be one is called corrupt.
+     * Checks for exactly one complete batch within the size limit and with a valid CRC. Returns null if it is valid.
+     * The order is Kafka's: incomplete data is an invalid record, and only impossible data is corrupt.
      */
     public @Nullable Invalid validateFrame(ByteBuf records) {
         int readable = records.readableBytes();
@@ -48,7 +48,7 @@ public record RecordBatchValidator(int maxBatchBytes) {
         }
         int length = records.getInt(records.readerIndex() + RecordBatch.LENGTH_INDEX);
         if (length < SHORTEST_LENGTH) {
-            return new Invalid(ErrorCode.CORRUPT_MESSAGE, "a batch claims a length of " + length + " bytes");
+            return new Invalid(ErrorCode.CORRUPT_MESSAGE, "the batch header has the invalid length " + length);
         }
         if (readable <= RecordBatch.MAGIC_INDEX) {
             return NO_BATCH;
@@ -60,10 +60,12 @@ public record RecordBatchValidator(int maxBatchBytes) {
         long size = length + (long) RecordBatch.LENGTH_OVERHEAD;
         if (size > readable) {
             return new Invalid(
-                    ErrorCode.INVALID_RECORD, "a batch claims " + size + " bytes where there are " + readable);
+                    ErrorCode.INVALID_RECORD,
+                    "the batch header declares " + size + " bytes, but only " + readable + " were sent");
         }
         if (magic < RecordBatch.MAGIC) {
-            return new Invalid(ErrorCode.INVALID_RECORD, "record format version " + magic + " is too old: 2 is needed");
+            return new Invalid(
+                    ErrorCode.INVALID_RECORD, "record format version " + magic + " is not supported: use version 2");
         }
         if (size < RecordBatch.HEADER_BYTES) {
             return new Invalid(ErrorCode.CORRUPT_MESSAGE, "a batch of " + size + " bytes is shorter than its header");
@@ -77,10 +79,11 @@ public record RecordBatchValidator(int maxBatchBytes) {
                     ErrorCode.MESSAGE_TOO_LARGE, "a batch of " + size + " bytes exceeds the limit of " + maxBatchBytes);
         }
         if (size < readable) {
-            return new Invalid(ErrorCode.INVALID_RECORD, "there is more than one record batch");
+            return new Invalid(
+                    ErrorCode.INVALID_RECORD, "a produce request may hold only one record batch per partition");
         }
         if (!batch.hasValidCrc()) {
-            return new Invalid(ErrorCode.CORRUPT_MESSAGE, "the checksum is not that of the records");
+            return new Invalid(ErrorCode.CORRUPT_MESSAGE, "the batch fails its CRC check");
         }
         return null;
     }
@@ -88,14 +91,15 @@ public record RecordBatchValidator(int maxBatchBytes) {
     private static @Nullable Invalid checkCounts(RecordBatch batch) {
         int count = batch.count();
         if (count <= 0) {
-            return new Invalid(ErrorCode.INVALID_RECORD, "a batch claims " + count + " records");
+            return new Invalid(ErrorCode.INVALID_RECORD, "the batch header has the invalid record count " + count);
         }
         if (batch.baseOffset() != 0) {
             return new Invalid(ErrorCode.INVALID_RECORD, "the base offset is " + batch.baseOffset() + ", not 0");
         }
         if (batch.lastOffsetDelta() != count - 1) {
             return new Invalid(
-                    ErrorCode.INVALID_RECORD, count + " records do not end at offset delta " + batch.lastOffsetDelta());
+                    ErrorCode.INVALID_RECORD,
+                    "the record count " + count + " does not match the last offset delta " + batch.lastOffsetDelta());
         }
         // The shortest record takes 7 bytes; compressed ones can be denser than any bound worth checking.
         int recordBytes = batch.sizeInBytes() - RecordBatch.HEADER_BYTES;
@@ -107,7 +111,8 @@ public record RecordBatchValidator(int maxBatchBytes) {
 
     private static @Nullable Invalid checkAttributes(RecordBatch batch) {
         if (batch.compressionType() == null) {
-            return new Invalid(ErrorCode.INVALID_RECORD, "unknown compression in attributes " + batch.attributes());
+            return new Invalid(
+                    ErrorCode.INVALID_RECORD, "unknown compression type in batch attributes " + batch.attributes());
         }
         if (batch.isControl()) {
             return new Invalid(ErrorCode.INVALID_RECORD, "clients may not write control batches");
@@ -115,8 +120,8 @@ public record RecordBatchValidator(int maxBatchBytes) {
         if (batch.hasProducerId() && (batch.baseSequence() < 0 || batch.producerEpoch() < 0)) {
             return new Invalid(
                     ErrorCode.INVALID_RECORD,
-                    "producer " + batch.producerId() + " sends epoch " + batch.producerEpoch() + " and sequence "
-                            + batch.baseSequence());
+                    "producer " + batch.producerId() + " sent epoch " + batch.producerEpoch() + " and sequence "
+                            + batch.baseSequence() + ", but neither may be negative");
         }
         if (batch.isTransactional() && !batch.hasProducerId()) {
             return new Invalid(ErrorCode.INVALID_RECORD, "a transactional batch has no producer id");

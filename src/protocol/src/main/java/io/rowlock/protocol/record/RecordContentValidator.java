@@ -13,13 +13,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topic asks of produced records that the batch's header does not tell, and what becomes of a batch: taken as it is,
- * refused with the records at fault (KIP-467), or written anew with the topic's codec. The rules are those of Kafka's broker.
- * Immutable and thread-safe.
+ * Validates the records of a produced batch against the topic's configs, by the rules of Kafka's broker. A batch is
+ * accepted, rejected with its invalid records (KIP-467), or recompressed with the topic's codec. Immutable and
+ * thread-safe.
  *
- * @param maxBatchBytes the topic's {@code max.message.bytes}, which holds for a batch that is written anew, too
- * @param keyRequired whether a record without a key is at fault, as in a compacted topic
- * @param compression what {@code compression.type} asks for; null to keep each batch's own
+ * @param maxBatchBytes the topic's {@code max.message.bytes}, which also applies to a rewritten batch
+ * @param keyRequired whether every record needs a key, as in a compacted topic
+ * @param compression the topic's {@code compression.type}, or null to retain the producer's codec
  */
 public record RecordContentValidator(
         int maxBatchBytes,
@@ -27,7 +27,7 @@ public record RecordContentValidator(
         boolean keyRequired,
         @Nullable Compression compression) {
 
-    /** How many records at fault are named. */
+    /** The maximum number of invalid records to report. */
     private static final int MAX_RECORD_ERRORS = 100;
 
     private static final int FIRST_BUFFER_BYTES = 4 * 1024;
@@ -72,18 +72,17 @@ public record RecordContentValidator(
     }
 
     /**
-     * Looks at every record, decompressed where it must be. Where the header's largest timestamp is not that of the records
-     * it is corrected in place. Holds no record: memory is what the codecs take and, for a batch that is written anew, at
-     * most {@code maxBatchBytes}.
+     * Validates every record, and decompresses the batch if necessary. Corrects a wrong max timestamp in place. Needs
+     * only the codec's memory, plus at most {@code maxBatchBytes} for a rewritten batch.
      *
-     * @param records one batch whose header is valid; left alone but for the correction
-     * @param maxPlainBytes how much the records may take when decompressed
+     * @param records one batch with a valid header; unchanged except for the max timestamp
+     * @param maxPlainBytes the limit on the decompressed size
      */
     public BatchValidation validate(ByteBuf records, long nowMillis, long maxPlainBytes) {
         RecordBatch batch = new RecordBatch(records);
         CompressionType own = batch.compressionType();
         if (own == null) {
-            throw new IllegalArgumentException("unknown compression in attributes " + batch.attributes());
+            throw new IllegalArgumentException("unknown compression type in batch attributes " + batch.attributes());
         }
         Compression other = compression != null && own != compression.type() ? compression : null;
         try {
@@ -152,7 +151,7 @@ public record RecordContentValidator(
                 RecordStream stream = new RecordStream(findings.batch, maxPlainBytes, compressed)) {
             findings.collect(stream);
         } catch (IOException e) {
-            throw new IllegalStateException("a stream over memory failed", e);
+            throw new IllegalStateException("an in-memory stream failed", e);
         }
     }
 
@@ -164,14 +163,14 @@ public record RecordContentValidator(
         return BatchRewriter.seal(out);
     }
 
-    /** What the records of one batch turned out to be. */
+    /** The problems and the max timestamp found in one batch. */
     private final class Findings {
         final RecordBatch batch;
         private final long nowMillis;
         private final List<RecordError> errors = new ArrayList<>();
         private boolean anyTimestamp;
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
-        /** Some clients number the records of a batch wrongly, which must not reach those who read them. */
+        /** Whether an offset delta is wrong. Some clients send such batches, and consumers must not see them. */
         boolean misnumbered;
 
         Findings(RecordBatch batch, long nowMillis) {
@@ -184,7 +183,7 @@ public record RecordContentValidator(
                 misnumbered |= stream.offsetDelta() != index;
                 maxTimestamp = Math.max(maxTimestamp, stream.timestamp());
                 if (keyRequired && !stream.hasKey()) {
-                    add(index, "a compacted topic takes no record without a key");
+                    add(index, "a compacted topic cannot accept a record without a key");
                     continue;
                 }
                 String problem = timestamps.problem(batch, stream.timestamp(), nowMillis);
@@ -210,8 +209,10 @@ public record RecordContentValidator(
                     + errors.get(0).message();
             return anyTimestamp
                     ? new Invalid(
-                            ErrorCode.INVALID_TIMESTAMP, "records are refused for their timestamps; " + first, errors)
-                    : new Invalid(ErrorCode.INVALID_RECORD, "records are refused; " + first, errors);
+                            ErrorCode.INVALID_TIMESTAMP,
+                            "the batch was rejected for invalid timestamps; " + first,
+                            errors)
+                    : new Invalid(ErrorCode.INVALID_RECORD, "the batch was rejected; " + first, errors);
         }
     }
 }

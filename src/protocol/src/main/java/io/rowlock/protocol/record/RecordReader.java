@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records of one batch, opening it if it is compressed. After each successful {@link #next()} the accessors
- * describe one record; its slices hold no reference count of their own and are valid until the next call. Not thread-safe.
+ * Iterates over the records of one batch, and decompresses them if necessary. After each successful {@link #next()} the
+ * accessors describe one record. Its slices are unretained, and valid until the next call. Not thread-safe.
  */
 public final class RecordReader implements AutoCloseable {
 
@@ -41,14 +41,14 @@ public final class RecordReader implements AutoCloseable {
     }
 
     /**
-     * Opens a batch whose header was validated.
+     * Creates a reader for a batch with a validated header.
      *
-     * @param maxPlainBytes how much the records may take when decompressed before {@link #next()} refuses to go on
+     * @param maxPlainBytes the limit on the decompressed size, above which {@link #next()} throws
      */
     public static RecordReader open(RecordBatch batch, long maxPlainBytes) throws InvalidRecordsException {
         CompressionType type = batch.compressionType();
         if (type == null) {
-            throw new InvalidRecordsException("unknown compression in attributes " + batch.attributes());
+            throw new InvalidRecordsException("unknown compression type in batch attributes " + batch.attributes());
         }
         ByteBuf records = batch.buffer()
                 .slice(batch.start() + RecordBatch.HEADER_BYTES, batch.sizeInBytes() - RecordBatch.HEADER_BYTES);
@@ -59,7 +59,7 @@ public final class RecordReader implements AutoCloseable {
             return new RecordReader(
                     batch, new StreamSource(Decompressor.open(type, records, maxPlainBytes), maxPlainBytes));
         } catch (IOException | RuntimeException e) {
-            throw new InvalidRecordsException("cannot open " + type.kafkaName() + " records: " + e.getMessage());
+            throw new InvalidRecordsException("cannot decompress " + type.kafkaName() + " records: " + e.getMessage());
         }
     }
 
@@ -67,7 +67,7 @@ public final class RecordReader implements AutoCloseable {
     public boolean next() throws InvalidRecordsException {
         if (read == count) {
             if (source.hasMore()) {
-                throw new InvalidRecordsException("there is more after the " + count + " records of the header");
+                throw new InvalidRecordsException("data follows the " + count + " records that the header declares");
             }
             return false;
         }
@@ -95,7 +95,7 @@ public final class RecordReader implements AutoCloseable {
         }
         headers = headerCount == 0 ? List.of() : readHeaders(record, headerCount);
         if (record.isReadable()) {
-            throw new InvalidRecordsException("record " + read + " goes on after its headers");
+            throw new InvalidRecordsException("record " + read + " has trailing bytes after its headers");
         }
     }
 
@@ -118,7 +118,7 @@ public final class RecordReader implements AutoCloseable {
         }
         if (length < 0 || length > record.readableBytes()) {
             throw new InvalidRecordsException(
-                    "record " + read + " claims " + length + " bytes where " + record.readableBytes() + " are left");
+                    "record " + read + " claims " + length + " bytes, but only " + record.readableBytes() + " remain");
         }
         return record.readSlice(length);
     }
@@ -132,7 +132,7 @@ public final class RecordReader implements AutoCloseable {
         return current.slice(recordStart, current.writerIndex() - recordStart);
     }
 
-    /** The record's place among those of the batch as it was produced. */
+    /** The record's offset relative to the batch's base offset. */
     public int offsetDelta() {
         return offsetDelta;
     }
@@ -141,7 +141,7 @@ public final class RecordReader implements AutoCloseable {
         return batch.baseOffset() + offsetDelta;
     }
 
-    /** In milliseconds: the batch's, where the log's append time counts. */
+    /** The record's timestamp in milliseconds, or the batch's if it uses log append time. */
     public long timestamp() {
         return batch.timestampType() == TimestampType.LOG_APPEND_TIME
                 ? batch.maxTimestamp()
@@ -166,7 +166,7 @@ public final class RecordReader implements AutoCloseable {
         source.close();
     }
 
-    /** Where records come from, one whole record at a time. */
+    /** A source of complete records. */
     private sealed interface RecordSource extends AutoCloseable {
         ByteBuf nextRecord() throws InvalidRecordsException;
 
@@ -182,7 +182,7 @@ public final class RecordReader implements AutoCloseable {
             int length = Varint.readInt(records);
             if (length < 0 || length > records.readableBytes()) {
                 throw new InvalidRecordsException(
-                        "a record claims " + length + " bytes where " + records.readableBytes() + " are left");
+                        "a record claims " + length + " bytes, but only " + records.readableBytes() + " remain");
             }
             return records.readSlice(length);
         }
@@ -233,7 +233,7 @@ public final class RecordReader implements AutoCloseable {
             for (int shift = 0; shift < 35; shift += 7) {
                 int b = in.read();
                 if (b < 0) {
-                    throw new EOFException("the records end before the header's count");
+                    throw new EOFException("the records end before the count in the batch header is reached");
                 }
                 take(1);
                 value |= (b & 0x7f) << shift;
@@ -274,7 +274,7 @@ public final class RecordReader implements AutoCloseable {
             try {
                 in.close();
             } catch (IOException e) {
-                throw new IllegalStateException("a stream over memory failed to close", e);
+                throw new IllegalStateException("cannot close an in-memory stream", e);
             }
         }
     }

@@ -8,15 +8,14 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through the records of a batch without holding any of them, and copies them on the way if asked to: what it needs of
- * memory is a buffer of fixed size and the codecs' own, which for snappy is a block, whatever the records claim to be. Checks
- * that each record is as its lengths say. Not thread-safe.
+ * Streams through the records of a batch, verifies their lengths, and optionally copies them. It needs only a fixed
+ * buffer and the codec's memory, regardless of the record sizes. For snappy, that is one block. Not thread-safe.
  */
 final class RecordStream implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 8 * 1024;
 
-    /** Of the blocks of snappy, which have to be opened whole: no client writes any that are nearly so large. */
+    /** The limit on a snappy block, which must be decompressed as a whole. Real clients write much smaller ones. */
     static final int BLOCK_BYTES_MAX = 64 << 20;
 
     private final RecordBatch batch;
@@ -24,7 +23,7 @@ final class RecordStream implements AutoCloseable {
     private final @Nullable OutputStream copy;
     private final int count;
     private final byte[] buffer = new byte[BUFFER_BYTES];
-    /** A number as it was last read, or is to be written. */
+    /** The bytes of the varint that was last read, or is being written. */
     private final byte[] number = new byte[Varint.MAX_LONG_BYTES];
 
     private int numberBytes;
@@ -32,7 +31,7 @@ final class RecordStream implements AutoCloseable {
     private int limit;
     private long plainBytesLeft;
     private int read;
-    /** Bytes of the record at hand that are still to come. */
+    /** The unread bytes of the current record. */
     private int left;
 
     private long timestampDelta;
@@ -40,14 +39,14 @@ final class RecordStream implements AutoCloseable {
     private boolean hasKey;
 
     /**
-     * @param batch its header validated
-     * @param plainBytesMax how much the records may take when decompressed before {@link #next()} refuses to go on
-     * @param copy gets every record, with the offset delta that its place asks for; stays open
+     * @param batch a batch with a validated header
+     * @param plainBytesMax the limit on the decompressed size, above which {@link #next()} throws
+     * @param copy receives every record, with its index as the offset delta; not closed by this stream
      */
     RecordStream(RecordBatch batch, long plainBytesMax, @Nullable OutputStream copy) throws InvalidRecordsException {
         CompressionType type = batch.compressionType();
         if (type == null) {
-            throw new InvalidRecordsException("unknown compression in attributes " + batch.attributes());
+            throw new InvalidRecordsException("unknown compression type in batch attributes " + batch.attributes());
         }
         ByteBuf records = batch.buffer()
                 .slice(batch.start() + RecordBatch.HEADER_BYTES, batch.sizeInBytes() - RecordBatch.HEADER_BYTES);
@@ -58,7 +57,7 @@ final class RecordStream implements AutoCloseable {
         try {
             in = Decompressor.open(type, records, Math.min(plainBytesMax, BLOCK_BYTES_MAX));
         } catch (IOException | RuntimeException e) {
-            throw new InvalidRecordsException("cannot open " + type.kafkaName() + " records: " + e.getMessage());
+            throw new InvalidRecordsException("cannot decompress " + type.kafkaName() + " records: " + e.getMessage());
         }
     }
 
@@ -67,7 +66,8 @@ final class RecordStream implements AutoCloseable {
         try {
             if (read == count) {
                 if (position < limit || in.read() >= 0) {
-                    throw new InvalidRecordsException("there is more after the " + count + " records of the header");
+                    throw new InvalidRecordsException(
+                            "data follows the " + count + " records that the header declares");
                 }
                 return false;
             }
@@ -109,16 +109,16 @@ final class RecordStream implements AutoCloseable {
             passBytes();
         }
         if (left != 0) {
-            throw new InvalidRecordsException("record " + read + " goes on after its headers");
+            throw new InvalidRecordsException("record " + read + " has trailing bytes after its headers");
         }
     }
 
-    /** In its batch, as the record says it. */
+    /** The offset delta stored in the record. */
     int offsetDelta() {
         return offsetDelta;
     }
 
-    /** In milliseconds: the batch's, where that says that it is the log's append time. */
+    /** The record's timestamp in milliseconds, or the batch's if it uses log append time. */
     long timestamp() {
         return batch.timestampType() == TimestampType.LOG_APPEND_TIME
                 ? batch.maxTimestamp()
@@ -129,7 +129,7 @@ final class RecordStream implements AutoCloseable {
         return hasKey;
     }
 
-    /** Passes bytes with their length in front; false for null. */
+    /** Skips or copies a length-prefixed field. Returns false if it is null. */
     private boolean passBytes() throws IOException, InvalidRecordsException {
         int length = passInt();
         if (length == -1) {
@@ -137,7 +137,7 @@ final class RecordStream implements AutoCloseable {
         }
         if (length < 0 || length > left) {
             throw new InvalidRecordsException(
-                    "record " + read + " claims " + length + " bytes where " + left + " are left");
+                    "record " + read + " claims " + length + " bytes, but only " + left + " remain");
         }
         int rest = length;
         while (rest > 0) {
@@ -156,7 +156,7 @@ final class RecordStream implements AutoCloseable {
     private int passInt() throws IOException, InvalidRecordsException {
         int value = readInt();
         if (copy != null) {
-            // As it came, also where fewer bytes would do: the length that was written for the record counts these.
+            // Copy the original encoding even if it is not minimal, because the record's length includes these bytes.
             copy.write(number, 0, numberBytes);
         }
         return value;
@@ -183,7 +183,7 @@ final class RecordStream implements AutoCloseable {
                 return value;
             }
         }
-        throw new InvalidRecordsException("a number is longer than " + maxBytes + " bytes");
+        throw new InvalidRecordsException("a varint is longer than " + maxBytes + " bytes");
     }
 
     private int readByte() throws IOException, InvalidRecordsException {
@@ -207,7 +207,7 @@ final class RecordStream implements AutoCloseable {
         if (position == limit) {
             int n = in.read(buffer, 0, buffer.length);
             if (n < 0) {
-                throw new EOFException("the records end before the header's count");
+                throw new EOFException("the records end before the count in the batch header is reached");
             }
             position = 0;
             limit = n;
@@ -228,7 +228,7 @@ final class RecordStream implements AutoCloseable {
         try {
             in.close();
         } catch (IOException e) {
-            throw new IllegalStateException("a stream over memory failed to close", e);
+            throw new IllegalStateException("cannot close an in-memory stream", e);
         }
     }
 }

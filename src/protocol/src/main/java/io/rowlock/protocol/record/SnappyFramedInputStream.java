@@ -7,8 +7,8 @@ import java.io.InputStream;
 import org.xerial.snappy.Snappy;
 
 /**
- * Snappy as Kafka clients write it: the blocks of the xerial framing, or one bare block from clients without it. Written
- * here because the library's stream allocates whatever length a block claims.
+ * Decompresses snappy as Kafka clients write it: xerial framing, or one unframed block. The library's own stream is
+ * unsafe here, because it allocates any length that a block declares.
  */
 final class SnappyFramedInputStream extends InputStream {
 
@@ -26,7 +26,7 @@ final class SnappyFramedInputStream extends InputStream {
     private byte[] block = new byte[0];
     private int position;
 
-    /** @param blockBytesMax what one block may hold: a bare one is all that a client has sent, and takes an array as a whole */
+    /** @param blockBytesMax the limit on one decompressed block; an unframed block holds the entire batch */
     SnappyFramedInputStream(ByteBuf in, long blockBytesMax) throws IOException {
         this.in = in;
         this.blockBytesMax = blockBytesMax;
@@ -105,7 +105,7 @@ final class SnappyFramedInputStream extends InputStream {
         int length = in.readInt();
         if (length <= 0 || length > in.readableBytes()) {
             throw new IOException(
-                    "a snappy block claims " + length + " bytes where " + in.readableBytes() + " are left");
+                    "a snappy block claims " + length + " bytes, but only " + in.readableBytes() + " remain");
         }
         return length;
     }

@@ -3,7 +3,7 @@ package io.rowlock.protocol.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topic asks of records' timestamps (KIP-32, KIP-937).
+ * A topic's limits on record timestamps (KIP-32, KIP-937).
  *
  * @param type {@code message.timestamp.type}; bounds hold only for create time
  * @param maxMillisBefore {@code message.timestamp.before.max.ms}: how far in the past a timestamp may lie
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TimestampBounds(TimestampType type, long maxMillisBefore, long maxMillisAfter) {
 
-    /** Kafka's default of {@code message.timestamp.after.max.ms}, which every topic has that says nothing: an hour. */
+    /** Kafka's default for {@code message.timestamp.after.max.ms}: 1 hour. */
     private static final long DEFAULT_AFTER_MILLIS = 3_600_000;
 
     /** How far a trusted max timestamp may be from the broker's clock. */
@@ -42,7 +42,7 @@ public record TimestampBounds(TimestampType type, long maxMillisBefore, long max
                 || !isOutOfBounds(timestamp, nowMillis);
     }
 
-    /** Differences as Kafka takes them, also where they overflow. */
+    /** Computes the difference as Kafka does, including on overflow. */
     private boolean isOutOfBounds(long timestamp, long nowMillis) {
         long age = nowMillis - timestamp;
         return age > maxMillisBefore || -age > maxMillisAfter;
@@ -53,12 +53,13 @@ public record TimestampBounds(TimestampType type, long maxMillisBefore, long max
     String problem(RecordBatch batch, long timestamp, long nowMillis) {
         if (type == TimestampType.CREATE_TIME && timestamp != RecordBatch.NO_TIMESTAMP) {
             return isOutOfBounds(timestamp, nowMillis)
-                    ? "timestamp " + timestamp + " is out of range: now is " + nowMillis + ", allowed are "
-                            + maxMillisBefore + " ms before and " + maxMillisAfter + " ms after"
+                    ? "timestamp " + timestamp + " is out of range: the broker's time is " + nowMillis
+                            + ", and the topic allows " + maxMillisBefore + " ms before and " + maxMillisAfter
+                            + " ms after"
                     : null;
         }
         return batch.timestampType() == TimestampType.LOG_APPEND_TIME
-                ? "a producer may not say that its timestamps are the log's append time"
+                ? "a producer must not set the timestamp type LogAppendTime"
                 : null;
     }
 }

@@ -1,9 +1,9 @@
 package io.rowlock.protocol.record;
 
-/** What a record's timestamp says (KIP-32): {@code message.timestamp.type}. */
+/** The meaning of a record's timestamp (KIP-32), set by {@code message.timestamp.type}. */
 public enum TimestampType {
-    /** When the producer made the record. */
+    /** The time at which the producer created the record. */
     CREATE_TIME,
-    /** When the leader appended the batch. */
+    /** The time at which the leader appended the batch. */
     LOG_APPEND_TIME
 }

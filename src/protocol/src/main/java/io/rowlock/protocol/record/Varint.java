@@ -72,7 +72,7 @@ final class Varint {
 
     private static byte readByte(ByteBuf in) throws InvalidRecordsException {
         if (!in.isReadable()) {
-            throw new InvalidRecordsException("a record ends within a number");
+            throw new InvalidRecordsException("a record ends inside a varint");
         }
         return in.readByte();
     }

@@ -1,6 +1,6 @@
 /**
- * Record batches in Kafka's format version 2: header access without copying, validation, and the way to the records inside
- * for the few who need them. Everything here works on {@link io.netty.buffer.ByteBuf}s and does no I/O.
+ * Record batches in Kafka's format version 2: zero-copy header access, validation, compression and record iteration.
+ * The classes work on {@link io.netty.buffer.ByteBuf}s and do no I/O.
  */
 @NullMarked
 package io.rowlock.protocol.record;

@@ -12,7 +12,7 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.util.Native;
 import net.jpountz.xxhash.XXHashFactory;
 
-/** Everything that is asked of the libraries with codecs. */
+/** Exercises every call that Rowlock makes to the codec libraries. */
 final class CodecUse {
     private static final byte[] PLAIN = new byte[200_000];
     private static final int LZ4_HIGH = 12;

@@ -15,13 +15,13 @@ import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 import org.xerial.snappy.Snappy;
 
-/** Bytes made to harm: they may be refused, and nothing else. */
+/** Malicious records may be rejected, but must have no other effect. */
 class HostileRecordsTest {
 
     private static final long LIMIT = 1 << 20;
 
     @Property(seed = "1", tries = 600, shrinking = ShrinkingMode.OFF)
-    void damagedRecordsAreReadOrRefused(@ForAll long seed, @ForAll CompressionType codec) {
+    void damagedRecordsAreReadOrRejected(@ForAll long seed, @ForAll CompressionType codec) {
         Random random = new Random(seed);
         RecordBatchBuilder builder = new RecordBatchBuilder(codec);
         TestRecord.random(random, 1 + random.nextInt(10)).forEach(record -> record.addTo(builder));
@@ -85,7 +85,7 @@ class HostileRecordsTest {
     }
 
     @Test
-    void aSnappyBlockHoldsWhatMayBeOpenedAtOnce() throws InvalidRecordsException {
+    void aSnappyBlockIsLimitedInSize() throws InvalidRecordsException {
         for (int more : new int[] {-1, 0, 1}) {
             int plainBytes = RecordStream.BLOCK_BYTES_MAX + more;
             ByteBuf block = Unpooled.buffer();

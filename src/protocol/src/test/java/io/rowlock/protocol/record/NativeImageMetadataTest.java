@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What GraalVM has to be told of the libraries with codecs, since its executables have only what is seen to be used: held against what {@link
- * CodecLinks} observes on the Java that such an executable is made of.
+ * Compares the GraalVM reachability metadata for the codec libraries with the lookups that {@link CodecLinks} observes.
  */
 @Timeout(120)
 class NativeImageMetadataTest {
@@ -37,7 +36,7 @@ class NativeImageMetadataTest {
 
     /** A failure shows the file as it is to be. */
     @Test
-    void everythingThatCodecsLookForIsTold() throws Exception {
+    void everyCodecLookupIsDeclared() throws Exception {
         Optional<Path> java = newestJava();
         assumeTrue(java.isPresent(), "no Java " + JAVA_MIN + " or newer below /usr/lib/jvm");
         List<String> observed = observed(java.orElseThrow());

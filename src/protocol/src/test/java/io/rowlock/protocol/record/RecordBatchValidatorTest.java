@@ -39,7 +39,7 @@ class RecordBatchValidatorTest {
     }
 
     @Test
-    void refusesWhatIsNoSingleWholeBatch() {
+    void rejectsAnythingButOneCompleteBatch() {
         assertError(Unpooled.EMPTY_BUFFER, ErrorCode.INVALID_RECORD);
         ByteBuf batch = batch(CompressionType.NONE, 2, NOW);
         for (int length = 1; length < batch.readableBytes(); length++) {
@@ -51,13 +51,13 @@ class RecordBatchValidatorTest {
 
     @ParameterizedTest
     @ValueSource(ints = {Integer.MIN_VALUE, -1, 0, 13, 14, 48})
-    void refusesLengthsThatCannotBe(int length) {
+    void rejectsImpossibleLengths(int length) {
         assertError(changed(b -> b.setInt(LENGTH, length)), ErrorCode.CORRUPT_MESSAGE);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, Integer.MAX_VALUE - 11, Integer.MAX_VALUE})
-    void refusesLengthsBeyondTheEnd(int length) {
+    void rejectsLengthsBeyondTheEnd(int length) {
         assertError(changed(b -> b.setInt(LENGTH, length)), ErrorCode.INVALID_RECORD);
     }
 
@@ -70,7 +70,7 @@ class RecordBatchValidatorTest {
     }
 
     @Test
-    void refusesEveryFlippedBitAfterTheChecksum() {
+    void rejectsEveryFlippedBitAfterTheChecksum() {
         ByteBuf good = batch(CompressionType.NONE, 2, NOW);
         for (int i = CRC; i < good.readableBytes(); i++) {
             ByteBuf bad = good.copy();
@@ -90,7 +90,7 @@ class RecordBatchValidatorTest {
     }
 
     @Test
-    void refusesCountsThatDoNotFit() {
+    void rejectsCountsThatDoNotFit() {
         assertError(resealed(b -> b.setInt(COUNT, 0)), ErrorCode.INVALID_RECORD);
         assertError(resealed(b -> b.setInt(COUNT, -1)), ErrorCode.INVALID_RECORD);
         assertError(resealed(b -> b.setInt(COUNT, 3)), ErrorCode.INVALID_RECORD);
@@ -101,7 +101,7 @@ class RecordBatchValidatorTest {
     }
 
     @Test
-    void refusesWhatClientsMayNotSend() {
+    void rejectsWhatClientsMayNotSend() {
         assertError(resealed(b -> b.setShort(ATTRIBUTES, 0x20)), ErrorCode.INVALID_RECORD);
         assertError(resealed(b -> b.setShort(ATTRIBUTES, 5)), ErrorCode.INVALID_RECORD);
         assertError(resealed(b -> b.setShort(ATTRIBUTES, 0x10)), ErrorCode.INVALID_RECORD);

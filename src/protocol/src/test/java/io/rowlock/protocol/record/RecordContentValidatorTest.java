@@ -80,7 +80,7 @@ class RecordContentValidatorTest {
 
     @ParameterizedTest
     @EnumSource
-    void namesEveryRecordThatIsOutOfTime(CompressionType codec) {
+    void namesEveryRecordWithAnInvalidTimestamp(CompressionType codec) {
         ByteBuf batch = new RecordBatchBuilder(codec)
                 .add(NOW, null, new byte[1])
                 .add(NOW - BEFORE - 1, null, new byte[1])
@@ -226,7 +226,7 @@ class RecordContentValidatorTest {
     }
 
     @Test
-    void theLimitHoldsForWhatIsWrittenAnew() {
+    void theLimitAppliesToARewrittenBatch() {
         ByteBuf source = many(CompressionType.ZSTD);
         int size = ((Rewritten) rewrite(source, Compression.withDefaultLevel(CompressionType.NONE), 1 << 20))
                 .batch()
@@ -245,7 +245,7 @@ class RecordContentValidatorTest {
 
     @ParameterizedTest
     @MethodSource("codecs")
-    void recordsThatAreNumberedWronglyAreNumberedAnew(CompressionType from, CompressionType to) {
+    void wrongOffsetDeltasAreRenumbered(CompressionType from, CompressionType to) {
         ByteBuf plain = batch(CompressionType.NONE, NOW);
         // Length, attributes, timestamp delta: then the second record's offset delta.
         int secondRecord = RecordBatch.HEADER_BYTES + (plain.readableBytes() - RecordBatch.HEADER_BYTES) / 3;
@@ -310,7 +310,7 @@ class RecordContentValidatorTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void damagedCompressionIsRefusedWhateverIsDamaged(CompressionType from) {
+    void damagedCompressionIsRejectedWhateverIsDamaged(CompressionType from) {
         Random random = new Random(5);
         ByteBuf good = many(from);
         for (int i = 0; i < 300; i++) {
