@@ -84,11 +84,11 @@ public final class Admin {
 
     private Uni<Map<TopicPartition, Long>> offsets(Map<TopicPartition, Long> times) {
         return withRetries(
-                "looking offsets up",
+                "looking up offsets",
                 () -> offsets.find(times).thenApply(found -> {
                     if (found.size() < times.size()) {
                         throw new RetriableClientException(
-                                "no leader answered for " + (times.size() - found.size()) + " partitions", null);
+                                "no leader responded for " + (times.size() - found.size()) + " partitions", null);
                     }
                     return found.entrySet().stream()
                             .collect(toMap(
@@ -96,10 +96,10 @@ public final class Admin {
                 }));
     }
 
-    private <T> Uni<T> withRetries(String what, Supplier<CompletionStage<T>> question) {
+    private <T> Uni<T> withRetries(String what, Supplier<CompletionStage<T>> operation) {
         return Uni.createFrom()
                 .completionStage(() -> CompletableFuture.supplyAsync(
-                                () -> retries.retryWithin(TIMEOUT, what, question), loop.loop())
-                        .thenCompose(answer -> answer));
+                                () -> retries.retryWithin(TIMEOUT, what, operation), loop.loop())
+                        .thenCompose(response -> response));
     }
 }

@@ -37,7 +37,7 @@ public enum Assignor {
                 .filter(each -> each.protocolName.equals(simple) || each.className.equals(simple))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no assignor '" + name + "': it is one of range and cooperative-sticky"));
+                        "unknown assignor '" + name + "': use range or cooperative-sticky"));
     }
 
     /** Returns the name in JoinGroup and SyncGroup requests. */

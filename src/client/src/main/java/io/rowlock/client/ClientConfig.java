@@ -104,6 +104,7 @@ public record ClientConfig(
                 inProcess);
     }
 
+    /** Sets {@link #inProcess}, which has no effect. */
     public ClientConfig withInProcess(boolean allowed) {
         return new ClientConfig(
                 bootstrapServers,

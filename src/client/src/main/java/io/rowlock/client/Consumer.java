@@ -36,7 +36,7 @@ public final class Consumer {
             ClientConfig client,
             ClientMetadata cluster,
             ClientLoop loop) {
-        AssignmentReconciler.Listener telling = new AssignmentReconciler.Listener() {
+        AssignmentReconciler.Listener adapter = new AssignmentReconciler.Listener() {
             @Override
             public Uni<Void> assigned(Set<TopicPartition> partitions) {
                 return listener.assigned(Consumer.this, partitions);
@@ -52,7 +52,7 @@ public final class Consumer {
                 return listener.lost(Consumer.this, partitions);
             }
         };
-        this.consumerLoop = new ConsumerLoop(config, subscription, telling, client, cluster, loop);
+        this.consumerLoop = new ConsumerLoop(config, subscription, adapter, client, cluster, loop);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class Consumer {
      */
     public Multi<List<IncomingRecord>> batches(int recordsMax) {
         if (recordsMax < 1) {
-            throw new IllegalArgumentException("a batch has at least one record, not " + recordsMax);
+            throw new IllegalArgumentException("recordsMax must be at least 1, not " + recordsMax);
         }
         return stream(queue -> queue.poll(recordsMax));
     }
@@ -85,7 +85,8 @@ public final class Consumer {
         return Multi.createFrom().deferred(() -> {
             if (!subscribed.compareAndSet(false, true)) {
                 return Multi.createFrom()
-                        .failure(new IllegalStateException("a consumer's records can be subscribed to once"));
+                        .failure(new IllegalStateException(
+                                "a consumer allows only one subscription: create another consumer"));
             }
             return Multi.createFrom().publisher(subscriber -> consumerLoop.subscribe(subscriber, next));
         });
@@ -132,6 +133,7 @@ public final class Consumer {
         consumerLoop.run(() -> consumerLoop.pause(some));
     }
 
+    /** Resumes delivery of paused partitions. Unassigned partitions are ignored. */
     public void resume(Collection<TopicPartition> partitions) {
         List<TopicPartition> some = List.copyOf(partitions);
         consumerLoop.run(() -> consumerLoop.resume(some));

@@ -25,7 +25,7 @@ public record ConsumerConfig(
 
     public ConsumerConfig {
         if (apiTimeout.isNegative() || apiTimeout.isZero()) {
-            throw new IllegalArgumentException("apiTimeout is " + apiTimeout);
+            throw new IllegalArgumentException("apiTimeout must be positive, not " + apiTimeout);
         }
     }
 

@@ -12,7 +12,7 @@ public final class CorruptRecordException extends ClientException {
     private final long offset;
 
     CorruptRecordException(TopicPartition partition, long offset, String what) {
-        super(partition + " cannot be read from offset " + offset + " on: " + what);
+        super(partition + " cannot be read from offset " + offset + ": " + what);
         this.partition = partition;
         this.offset = offset;
     }

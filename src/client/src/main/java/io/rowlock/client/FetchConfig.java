@@ -21,11 +21,11 @@ public record FetchConfig(int minBytes, int maxBytes, int partitionMaxBytes, Dur
     public FetchConfig {
         if (minBytes < 0 || maxBytes < 1 || partitionMaxBytes < 1 || bufferBytes < 1) {
             throw new IllegalArgumentException(
-                    "minBytes must not be negative, and maxBytes, partitionMaxBytes and bufferBytes positive: "
+                    "minBytes must not be negative, and maxBytes, partitionMaxBytes and bufferBytes must be positive: "
                             + minBytes + ", " + maxBytes + ", " + partitionMaxBytes + ", " + bufferBytes);
         }
         if (maxWait.isNegative()) {
-            throw new IllegalArgumentException("maxWait is " + maxWait);
+            throw new IllegalArgumentException("maxWait must not be negative: " + maxWait);
         }
     }
 

@@ -38,7 +38,8 @@ public record GroupConfig(
                 || rebalanceTimeout.isNegative()
                 || rebalanceTimeout.isZero()) {
             throw new IllegalArgumentException(
-                    "heartbeatInterval has to be shorter than sessionTimeout, and all have to be positive: "
+                    "heartbeatInterval, sessionTimeout and rebalanceTimeout must be positive, and"
+                            + " heartbeatInterval shorter than sessionTimeout: "
                             + heartbeatInterval + ", " + sessionTimeout + ", " + rebalanceTimeout);
         }
     }

@@ -10,7 +10,7 @@ public final class NoOffsetException extends ClientException {
     private final transient Set<TopicPartition> partitions;
 
     NoOffsetException(Set<TopicPartition> partitions, String why) {
-        super("there is no offset to read " + partitions + " from: " + why);
+        super("no valid offset for " + partitions + ", and auto.offset.reset is none: " + why);
         this.partitions = Set.copyOf(partitions);
     }
 

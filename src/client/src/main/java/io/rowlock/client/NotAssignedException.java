@@ -13,7 +13,7 @@ public final class NotAssignedException extends ClientException {
     private final transient Set<TopicPartition> partitions;
 
     NotAssignedException(Set<TopicPartition> partitions) {
-        super("this consumer has not, or no longer, " + partitions + ": nothing can be committed for them");
+        super("cannot commit " + partitions + ": not assigned to this consumer");
         this.partitions = Set.copyOf(partitions);
     }
 

@@ -14,7 +14,7 @@ public record OffsetAndMetadata(long offset, int leaderEpoch, String metadata) {
 
     public OffsetAndMetadata {
         if (offset < 0) {
-            throw new IllegalArgumentException("an offset is 0 or more, not " + offset);
+            throw new IllegalArgumentException("offset must be 0 or more, not " + offset);
         }
     }
 

@@ -32,10 +32,10 @@ public final class OutgoingRecord {
             byte @Nullable [] value,
             List<RecordHeader> headers) {
         if (partition != null && partition < 0) {
-            throw new IllegalArgumentException("a partition is 0 or more, not " + partition);
+            throw new IllegalArgumentException("partition must be 0 or more, not " + partition);
         }
         if (timestampMillis != null && timestampMillis < 0) {
-            throw new IllegalArgumentException("a timestamp is 0 or more, not " + timestampMillis);
+            throw new IllegalArgumentException("timestamp must be 0 or more, not " + timestampMillis);
         }
         this.topic = topic;
         this.partition = partition;

@@ -31,11 +31,11 @@ public record ProducerConfig(
     public ProducerConfig {
         if (batchBytesMax < 1 || recordBytesMax < 1 || bufferBytes < recordBytesMax) {
             throw new IllegalArgumentException(
-                    "batchBytesMax and recordBytesMax must be positive, and bufferBytes at least" + " recordBytesMax: "
+                    "batchBytesMax and recordBytesMax must be positive, and bufferBytes at least recordBytesMax: "
                             + batchBytesMax + ", " + recordBytesMax + ", " + bufferBytes);
         }
         if (deliveryTimeout.isNegative() || deliveryTimeout.isZero()) {
-            throw new IllegalArgumentException("a delivery must be given time, not " + deliveryTimeout);
+            throw new IllegalArgumentException("deliveryTimeout must be positive, not " + deliveryTimeout);
         }
     }
 

@@ -11,5 +11,6 @@ package io.rowlock.client;
  */
 public record SentRecord(String topic, int partition, long offset, long timestampMillis) {
 
+    /** The offset of a record whose offset the broker did not report. */
     public static final long UNKNOWN = -1;
 }

@@ -30,7 +30,7 @@ public final class StartOffset {
     /** Starts at an offset. If it is out of range, {@link ConsumerConfig#autoOffsetReset} applies. */
     public static StartOffset at(long offset) {
         if (offset < 0) {
-            throw new IllegalArgumentException("an offset is 0 or more, not " + offset);
+            throw new IllegalArgumentException("offset must be 0 or more, not " + offset);
         }
         return new StartOffset(Kind.OFFSET, offset);
     }
@@ -41,7 +41,7 @@ public final class StartOffset {
      */
     public static StartOffset since(long timestampMillis) {
         if (timestampMillis < 0) {
-            throw new IllegalArgumentException("a timestamp is 0 or more, not " + timestampMillis);
+            throw new IllegalArgumentException("timestamp must be 0 or more, not " + timestampMillis);
         }
         return new StartOffset(Kind.TIMESTAMP, timestampMillis);
     }

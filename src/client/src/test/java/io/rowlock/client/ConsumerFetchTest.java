@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a consumer fetches, how much it keeps, and what it does with strange answers. */
+/** Tests when a consumer fetches, how much it buffers, and how it handles unusual responses. */
 class ConsumerFetchTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -114,7 +114,7 @@ class ConsumerFetchTest {
     }
 
     @Test
-    void nothingIsFetchedUntilSomebodyAsks() {
+    void fetchesNothingWithoutDemand() {
         read(3);
         assertThat(broker.fetches).isZero();
         request(1);
@@ -122,9 +122,9 @@ class ConsumerFetchTest {
         assertThat(broker.fetchedBytes).isBetween(1L, (long) BUFFER_BYTES);
     }
 
-    /** Or its calls would pile up on the stack, one for each record that is there. */
+    /** Re-entrant delivery would add a stack frame for each buffered record. */
     @Test
-    void whoAsksForTheNextRecordWhileItGetsOneIsNotCalledWithinThat() {
+    void deliveryIsNotReentrant() {
         AtomicInteger depth = new AtomicInteger();
         List<Integer> depths = new ArrayList<>();
         subscriber.onRecord = () -> {
@@ -140,16 +140,16 @@ class ConsumerFetchTest {
     }
 
     @Test
-    void aClientThatRestedForLongFindsItsTopics() {
+    void findsItsTopicsAfterALongIdleTime() {
         scheduler.advance(client.metadataAgeMax().multipliedBy(2));
         assertThat(cluster.topic(FakeBroker.TOPIC)).isNull();
         scheduler.advance(LONG);
         assertThat(cluster.topic(FakeBroker.TOPIC)).isNotNull();
     }
 
-    /** An application that has nothing to send is ready as soon as its broker is. */
+    /** An idle application must be ready as soon as its broker is back. */
     @Test
-    void whoLosesItsBrokerLooksForItByItself() {
+    void anIdleClientReconnects() {
         cluster.refresh();
         scheduler.advance(LONG);
         assertThat(connections.hasOpenConnection()).isTrue();
@@ -159,7 +159,7 @@ class ConsumerFetchTest {
     }
 
     @Test
-    void whoTakesOneAtATimeHasNoMoreFetchedThanFits() {
+    void prefetchingStaysWithinTheBuffer() {
         read(3);
         for (int i = 1; i <= 300; i++) {
             request(1);
@@ -169,7 +169,7 @@ class ConsumerFetchTest {
     }
 
     @Test
-    void recordsComeInOrderAndPartitionsInTurns() {
+    void deliversRecordsInOrderAndPartitionsRoundRobin() {
         read(3);
         request(3_000);
         for (int i = 0; i < 3; i++) {
@@ -185,7 +185,7 @@ class ConsumerFetchTest {
         }
     }
 
-    /** Their records would fill the buffer for good. */
+    /** Otherwise their records would fill the buffer permanently. */
     @Test
     void pausedPartitionsDoNotStopTheOthers() {
         Consumer consumer = read(3);
@@ -203,7 +203,7 @@ class ConsumerFetchTest {
     }
 
     @Test
-    void afterASeekNothingComesOfWhatWasFetched() {
+    void aSeekDiscardsPrefetchedRecords() {
         Consumer consumer = read(1);
         request(5);
         consumer.seek(partition(0), StartOffset.at(777));
@@ -214,7 +214,7 @@ class ConsumerFetchTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 1_000_000})
-    void whatIsCorruptIsFetchedAgainButNotForEver(int corrupt) {
+    void retriesACorruptBatchALimitedNumberOfTimes(int corrupt) {
         AtomicInteger left = new AtomicInteger(corrupt);
         broker.spoilt.put(0, answer -> left.decrementAndGet() < 0 ? answer : flipped(answer));
         read(1);
@@ -230,10 +230,10 @@ class ConsumerFetchTest {
         }
     }
 
-    /** Wherever in an answer that begins; the second answer may begin with it. */
+    /** The corrupt batch may be anywhere in a response, and may be the first in the next one. */
     @ParameterizedTest
     @ValueSource(ints = {100, 16}) // a record, and the version of the format
-    void whatComesBeforeACorruptBatchIsDelivered(int corruptByte) {
+    void deliversTheRecordsBeforeACorruptBatch(int corruptByte) {
         long corrupt = 3 * FakeBroker.BATCH_RECORDS;
         broker.spoilt.put(0, answer -> {
             ByteBuf records = ((BufferRecords) Objects.requireNonNull(answer.records())).buffer();
@@ -262,9 +262,9 @@ class ConsumerFetchTest {
         return answer;
     }
 
-    /** After an election that lost records, others have their offsets (KIP-320). */
+    /** After an election that lost records, other records have their offsets (KIP-320). */
     @Test
-    void aTruncatedLogIsReadAgainFromWhereItParts() {
+    void resumesAtTheDivergingOffsetAfterTruncation() {
         read(1);
         request(500);
         AtomicInteger once = new AtomicInteger();
@@ -280,9 +280,9 @@ class ConsumerFetchTest {
         assertThat(subscriber.records).extracting(IncomingRecord::offset).contains(400L);
     }
 
-    /** Its offsets begin anew, wherever one was. */
+    /** Its offsets restart at 0, whatever the consumer's position was. */
     @Test
-    void aTopicThatWasMadeAnewIsReadFromItsBeginning() {
+    void readsARecreatedTopicFromItsStart() {
         read(1);
         request(500);
         broker.topicId = new UUID(1, 2);
@@ -293,9 +293,9 @@ class ConsumerFetchTest {
         assertThat(subscriber.records).extracting(IncomingRecord::offset).containsExactly(0L, 1L, 2L);
     }
 
-    /** Its leader does not know the topic of which that broker tells. */
+    /** The leader does not know the topic id that the stale broker reports. */
     @Test
-    void aBrokerThatIsOutOfDateHasNothingReadAgain() {
+    void staleMetadataCausesNoRedelivery() {
         read(1);
         request(500);
         UUID now = broker.topicId;
@@ -308,9 +308,9 @@ class ConsumerFetchTest {
         assertThat(subscriber.records).extracting(IncomingRecord::offset).containsExactly(500L);
     }
 
-    /** Whoever begins at the end of a topic wants nothing of before, though the client still knows the topic that had its name. */
+    /** A consumer that starts at the end wants no old records, even if the client still caches the deleted topic. */
     @Test
-    void aTopicThatWasMadeAnewBeforeIsReadFromWhereOneBegins() {
+    void aTopicRecreatedEarlierIsReadFromTheRequestedStart() {
         Consumer before = read(1);
         request(1);
         before.close(LONG).subscribe().with(nothing -> {});
@@ -323,9 +323,9 @@ class ConsumerFetchTest {
         assertThat(subscriber.records).extracting(IncomingRecord::offset).containsExactly(FakeBroker.LATEST);
     }
 
-    /** A partition to which nobody writes may fail now and then for years. */
+    /** An idle partition may fail occasionally over years. */
     @Test
-    void failuresWithSuccessBetweenThemAreNotCountedTogether() {
+    void aSuccessResetsTheFailureCount() {
         AtomicInteger answers = new AtomicInteger();
         broker.spoilt.put(0, answer -> {
             int number = answers.incrementAndGet();
@@ -338,7 +338,7 @@ class ConsumerFetchTest {
     }
 
     @Test
-    void whatABrokerDoesNotAllowEndsTheRecords() {
+    void aFatalErrorFailsTheStream() {
         broker.spoilt.put(0, answer -> answer.setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
         read(1);
         request(1);
@@ -348,9 +348,9 @@ class ConsumerFetchTest {
                         why -> assertThat(why.errorCode()).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
     }
 
-    /** There is none so young when it is looked for, and one before the end of the log is told. */
+    /** The first lookup finds no record, and one arrives before the end offset is returned. */
     @Test
-    void aRecordThatComesWhileItsTimeIsLookedForIsNotSkipped() {
+    void aRecordWrittenDuringATimestampLookupIsNotSkipped() {
         AtomicInteger questions = new AtomicInteger();
         broker.others.put(ApiKey.LIST_OFFSETS, request -> {
             boolean came = questions.getAndIncrement() > 0;

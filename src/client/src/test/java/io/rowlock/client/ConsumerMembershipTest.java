@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a member of a group tells its coordinator, and when. */
+/** Tests which requests a group member sends to its coordinator, and when. */
 class ConsumerMembershipTest {
 
     private static final GroupConfig GROUP = GroupConfig.of("group");
@@ -62,7 +62,7 @@ class ConsumerMembershipTest {
     private int generation;
     private ErrorCode rebalancing = ErrorCode.NONE;
 
-    /** A group of which the consumer is the only member. */
+    /** Simulates a group whose only member is the consumer. */
     private void coordinate() {
         broker.others.put(
                 ApiKey.FIND_COORDINATOR,
@@ -97,9 +97,9 @@ class ConsumerMembershipTest {
         });
     }
 
-    /** Neither while it is told of its partitions, which never ends here, nor afterwards while it takes one record in ten minutes. */
+    /** They continue during an assignment callback that never ends, and while a record takes 10 minutes. */
     @Test
-    void heartbeatsGoOnWhateverTheApplicationDoes() {
+    void heartbeatsContinueWhileTheApplicationIsBusy() {
         coordinate();
         Consumer consumer = consumer(new RebalanceListener() {
             @Override
@@ -124,7 +124,7 @@ class ConsumerMembershipTest {
                 .isLessThan(2 * GROUP.heartbeatInterval().toNanos());
     }
 
-    /** One record, with which the application is never done. */
+    /** Takes one record, and never finishes processing it. */
     private static List<IncomingRecord> takeOne(Consumer consumer) {
         List<IncomingRecord> done = new ArrayList<>();
         consumer.records()
@@ -145,9 +145,9 @@ class ConsumerMembershipTest {
                 loop);
     }
 
-    /** What somebody else would read from there on is not lost then, whatever becomes of this consumer. */
+    /** Another consumer then continues from that offset, whatever happens to this one. */
     @Test
-    void aStartForLackOfAnOffsetIsCommittedBeforeTheFirstRecord() {
+    void aResetOffsetIsCommittedBeforeTheFirstRecord() {
         coordinate();
         List<Integer> fetchesBefore = new ArrayList<>();
         broker.others.put(ApiKey.OFFSET_COMMIT, request -> {
@@ -168,9 +168,9 @@ class ConsumerMembershipTest {
         assertThat(fetchesBefore).isNotEmpty().containsOnly(0);
     }
 
-    /** Its partitions were divided when there were none. */
+    /** The assignment was computed before the topic had partitions. */
     @Test
-    void aTopicThatIsMadeWhileAMemberJoinsIsRead() {
+    void readsATopicCreatedDuringTheJoin() {
         coordinate();
         broker.topicError = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         broker.delays.put(ApiKey.SYNC_GROUP, Duration.ofSeconds(5));
@@ -182,9 +182,9 @@ class ConsumerMembershipTest {
         assertThat(broker.fetches).isPositive();
     }
 
-    /** Whoever hears of it knows no better than to ask again. */
+    /** The only sensible reaction is a retry. */
     @Test
-    void anErrorThatACoordinatorDoesNotKnowPasses() {
+    void retriesAnUnknownServerError() {
         coordinate();
         UnaryOperator<ApiMessage> sync = Objects.requireNonNull(broker.others.get(ApiKey.SYNC_GROUP));
         UnaryOperator<ApiMessage> offsets = Objects.requireNonNull(broker.others.get(ApiKey.OFFSET_FETCH));
@@ -203,9 +203,9 @@ class ConsumerMembershipTest {
         assertThat(broker.fetches).isPositive();
     }
 
-    /** As when all members of a group are stopped together: the first one's leaving has the others join again. */
+    /** This happens when all members stop together: the first one to leave starts a rebalance. */
     @Test
-    void whoIsClosedWhileTheGroupRebalancesCommitsNevertheless() {
+    void commitsWhenClosedDuringARebalance() {
         coordinate();
         List<Integer> committed = new ArrayList<>();
         broker.others.put(ApiKey.OFFSET_COMMIT, request -> {
@@ -235,7 +235,7 @@ class ConsumerMembershipTest {
         CompletableFuture<Void> closed = new CompletableFuture<>();
         UnaryOperator<ApiMessage> heartbeat = Objects.requireNonNull(broker.others.get(ApiKey.HEARTBEAT));
         broker.others.put(ApiKey.HEARTBEAT, request -> {
-            // After the member has asked to join again, and before it is answered.
+            // Between the JoinGroup request and its response.
             scheduler.schedule(
                     FakeBroker.DELAY.dividedBy(2),
                     () -> consumer.close(Duration.ofMinutes(1)).subscribe().with(closed::complete));
@@ -252,9 +252,9 @@ class ConsumerMembershipTest {
         return consumer.close(limit).subscribeAsCompletionStage();
     }
 
-    /** The group's next rebalance waits for whoever was given an id. */
+    /** The group's next rebalance would wait for every member that got an id. */
     @Test
-    void whoIsClosedBeforeItHasAnIdGivesItBackNevertheless() {
+    void leavesTheGroupWhenClosedBeforeItHasAMemberId() {
         coordinate();
         broker.delays.put(ApiKey.JOIN_GROUP, Duration.ofSeconds(5));
         broker.others.put(
@@ -276,9 +276,9 @@ class ConsumerMembershipTest {
         assertThat(closed).isCompleted();
     }
 
-    /** Its host is gone, say, so that no connection breaks. */
+    /** For example, its host is down, so the connection does not break. */
     @Test
-    void closingDoesNotWaitForACoordinatorThatIsSilent() {
+    void closeDoesNotWaitForAnUnresponsiveCoordinator() {
         coordinate();
         broker.delays.put(ApiKey.JOIN_GROUP, Duration.ofHours(1));
         Consumer consumer = consumer(RebalanceListener.NONE);
@@ -289,9 +289,9 @@ class ConsumerMembershipTest {
         assertThat(closed).isCompleted();
     }
 
-    /** It remains a member until the application is done with its partitions, which takes longer than closing may. */
+    /** It remains a member until the revocation callback finishes, which takes longer than the close timeout. */
     @Test
-    void whoLeavesLateLeavesNoConnectionOpen() {
+    void aCloseThatTimesOutLeaksNoConnection() {
         coordinate();
         List<Long> left = new ArrayList<>();
         broker.others.put(ApiKey.LEAVE_GROUP, request -> {
@@ -313,14 +313,14 @@ class ConsumerMembershipTest {
         assertThat(left).isEmpty();
         scheduler.advance(Duration.ofSeconds(10));
         assertThat(left).hasSize(1);
-        // The one for metadata, which all consumers of a client share.
+        // The metadata connection, which all consumers of a client share.
         assertThat(broker.openConnections()).isEqualTo(1);
     }
 
-    /** The group tells it what it had: another topic's partitions, or those that the topic had then. */
+    /** The group returns its old assignment: another topic's partitions, or an outdated set of partitions. */
     @ParameterizedTest
     @ValueSource(strings = {"another", FakeBroker.TOPIC})
-    void aStaticMemberThatComesBackGetsWhatItWantsNow(String before) {
+    void aReturningStaticMemberGetsItsCurrentSubscription(String before) {
         coordinate();
         UnaryOperator<ApiMessage> join = Objects.requireNonNull(broker.others.get(ApiKey.JOIN_GROUP));
         UnaryOperator<ApiMessage> sync = Objects.requireNonNull(broker.others.get(ApiKey.SYNC_GROUP));

@@ -42,8 +42,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A broker that cannot reach the cluster's metadata answers from what it knew before, and refuses what needs more. The client asks it
- * first, and has to find the one that works, without waiting for another one whose host is gone.
+ * A broker that is cut off from the metadata store serves stale metadata and rejects other requests. The client
+ * contacts it first, and must find the working broker without waiting for a third one whose host is down.
  */
 class IsolatedBrokerTest {
 
@@ -65,7 +65,7 @@ class IsolatedBrokerTest {
         return switch (host) {
             case "cut-off" -> cutOff.connect(host, port, limit);
             case "working" -> working.connect(host, port, limit);
-            // Nobody refuses anything where there is no host any more.
+            // A host that is down does not even refuse connections.
             default -> isStopped ? new CompletableFuture<>() : stopped.connect(host, port, limit);
         };
     }
@@ -79,7 +79,7 @@ class IsolatedBrokerTest {
         working.leaderEpoch = 1;
         cluster.refresh();
         scheduler.advance(A_WHILE);
-        // It is known as one that worked.
+        // The client knows this broker as reachable.
         Objects.requireNonNull(cluster.node(2))
                 .send(ClientApi.METADATA, new MetadataRequest(), MetadataResponse.class, A_WHILE);
         scheduler.advance(A_WHILE);

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client does while nobody answers; with brokers it is tested in {@code src/harness/contract}. */
+/** Tests a client without a reachable broker. The tests with brokers are in {@code src/harness/contract}. */
 class WithoutBrokerTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -28,9 +28,9 @@ class WithoutBrokerTest {
         return OutgoingRecord.of("topic", null, new byte[number % 100]);
     }
 
-    /** It is asked for no more than there is room for. */
+    /** The producer requests only as many records as can be in flight. */
     @Test
-    void aStreamIsNotRunThrough() {
+    void sendAllAppliesBackpressure() {
         Producer producer = client.producer(ProducerConfig.defaults().withDeliveryTimeout(Duration.ofSeconds(5)));
         AtomicInteger taken = new AtomicInteger();
         assertThat(catchThrowable(() -> producer.sendAll(Multi.createFrom()
@@ -48,7 +48,7 @@ class WithoutBrokerTest {
     }
 
     @Test
-    void closingEndsWhatCannotBeDelivered() {
+    void closeFailsUndeliveredRecords() {
         Producer producer = client.producer(ProducerConfig.defaults());
         var outcome = producer.send(record(1)).subscribeAsCompletionStage();
         producer.close(Duration.ofMillis(100)).await().atMost(PATIENCE);

@@ -48,7 +48,8 @@ final class ActiveGroups {
     private static List<String> subscribed(DescribedGroupMember member) {
         ByteBuf bytes = Unpooled.wrappedBuffer(member.memberMetadata());
         if (bytes.readableBytes() < Short.BYTES) {
-            throw new MalformedMessageException("consumer " + member.memberId() + " does not say what it consumes");
+            throw new MalformedMessageException(
+                    "consumer " + member.memberId() + " has no subscription in its metadata");
         }
         bytes.skipBytes(Short.BYTES);
         // Every version starts with the fields of version 0.

@@ -20,9 +20,9 @@ final class Blocking {
             return stage.toCompletableFuture().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EmbeddedBrokerException(what + " was not waited for: this thread was interrupted", e);
+            throw new EmbeddedBrokerException(what + " was interrupted", e);
         } catch (TimeoutException e) {
-            throw new EmbeddedBrokerException(what + " did not come within " + TIMEOUT.toSeconds() + " s", e);
+            throw new EmbeddedBrokerException(what + " timed out after " + TIMEOUT.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw new EmbeddedBrokerException(what + " failed: " + e.getCause(), e.getCause());
         }

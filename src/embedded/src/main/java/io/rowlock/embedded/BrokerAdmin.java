@@ -52,7 +52,7 @@ final class BrokerAdmin {
                 @Override
                 public <R extends ApiMessage> R send(ApiKey api, ApiMessage request, Class<R> response) {
                     return response.cast(Blocking.await(
-                            "The answer to " + api.apiName(),
+                            "The response to " + api.apiName(),
                             connection.send(api, api.highestStableVersion(), request, Blocking.TIMEOUT)));
                 }
             });

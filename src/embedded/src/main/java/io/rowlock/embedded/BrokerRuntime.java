@@ -54,13 +54,14 @@ final class BrokerRuntime implements AutoCloseable {
 
     private final int port;
 
-    private BrokerRuntime(int wantedPort, @Nullable Path kept, BrokerSettings settings) throws Exception {
-        parts.add(
-                () -> Blocking.await("The end of the event loops", vertx.close().toCompletionStage()));
+    private BrokerRuntime(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings) throws Exception {
+        parts.add(() -> Blocking.await("Stopping the event loops", vertx.close().toCompletionStage()));
         try {
             port = wantedPort == 0 ? FreePort.find(HOST, random) : wantedPort;
             serve(
-                    kept == null ? new TemporaryStorage(clock, random) : new PersistentStorage(kept, clock, random),
+                    dataDirectory == null
+                            ? new TemporaryStorage(clock, random)
+                            : new PersistentStorage(dataDirectory, clock, random),
                     settings);
         } catch (Exception | Error e) {
             closeAfterFailure(e);
@@ -74,17 +75,17 @@ final class BrokerRuntime implements AutoCloseable {
      * @param wantedPort 0 for any free port
      * @param dataDirectory null for temporary data
      */
-    static BrokerRuntime start(int wantedPort, @Nullable Path kept, BrokerSettings settings) {
+    static BrokerRuntime start(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings) {
         try {
-            return new BrokerRuntime(wantedPort, kept, settings);
+            return new BrokerRuntime(wantedPort, dataDirectory, settings);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EmbeddedBrokerException("The start of the broker was interrupted", e);
         } catch (ListenException e) {
             throw new EmbeddedBrokerException(
-                    "The broker " + e.getMessage() + ": name another port, or none for any that is free", e);
+                    "The broker " + e.getMessage() + ": choose another port, or 0 for any free port", e);
         } catch (IOException e) {
-            throw new EmbeddedBrokerException("The broker cannot keep its data: " + e, e);
+            throw new EmbeddedBrokerException("The broker cannot store its data: " + e, e);
         } catch (EmbeddedBrokerException e) {
             throw e;
         } catch (Exception e) {
@@ -101,7 +102,7 @@ final class BrokerRuntime implements AutoCloseable {
         Membership membership =
                 new Membership(store, clock, scheduler, registration(directory), new SingleNodeListener());
         Blocking.await("The registration of the broker", membership.join());
-        parts.add(() -> Blocking.await("The end of the registration", membership.leave()));
+        parts.add(() -> Blocking.await("Deregistering the broker", membership.leave()));
         MetadataCache metadata = new MetadataCache(store, clock, scheduler, POLL_INTERVAL);
         storage.persistChangesOf(metadata);
         metadata.start();
@@ -136,7 +137,7 @@ final class BrokerRuntime implements AutoCloseable {
     }
 
     private static void uncaught(Throwable thrown) {
-        LOG.log(System.Logger.Level.ERROR, "A timer's task failed", thrown);
+        LOG.log(System.Logger.Level.ERROR, "A scheduled task failed", thrown);
     }
 
     int port() {

@@ -45,7 +45,7 @@ final class ClusterFile {
         if (disk.exists(root.resolve(IDENTITY))) {
             throw new EmbeddedBrokerException(
                     "The directory " + root
-                            + " has the data of a node whose topics are in PostgreSQL: name another one",
+                            + " belongs to a node whose topics are in PostgreSQL: choose another directory",
                     null);
         }
         disk.createDirectories(root);

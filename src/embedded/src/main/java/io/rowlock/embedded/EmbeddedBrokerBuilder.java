@@ -25,7 +25,7 @@ public final class EmbeddedBrokerBuilder {
     /** Sets the port to listen on at 127.0.0.1. The default, 0, selects a free port. */
     public EmbeddedBrokerBuilder port(int number) {
         if (number < 0 || number > 65_535) {
-            throw new IllegalArgumentException("a port is 0 to 65535, not " + number);
+            throw new IllegalArgumentException("port must be 0 to 65535, not " + number);
         }
         port = number;
         return this;

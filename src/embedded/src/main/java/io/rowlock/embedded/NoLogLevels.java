@@ -23,6 +23,6 @@ final class NoLogLevels implements LogLevels {
 
     /** Unreachable: clients can change only the loggers that are listed. */
     private static IllegalStateException unsupported(String logger) {
-        return new IllegalStateException("logger " + logger + " belongs to the process around the broker");
+        return new IllegalStateException("logger " + logger + " belongs to the host application");
     }
 }

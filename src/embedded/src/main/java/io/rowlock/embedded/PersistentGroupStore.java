@@ -50,15 +50,15 @@ final class PersistentGroupStore implements GroupStore {
     }
 
     /** The in-memory store completes synchronously. */
-    private static <T> T join(CompletionStage<T> answer) {
-        return answer.toCompletableFuture().join();
+    private static <T> T join(CompletionStage<T> response) {
+        return response.toCompletableFuture().join();
     }
 
     private <T> T persistAndReturn(T result) {
         try {
             save();
         } catch (IOException e) {
-            throw new UncheckedIOException("committed offsets cannot be kept", e);
+            throw new UncheckedIOException("cannot persist committed offsets", e);
         }
         return result;
     }

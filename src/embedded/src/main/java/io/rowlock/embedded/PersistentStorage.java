@@ -72,7 +72,7 @@ final class PersistentStorage implements Storage {
             try {
                 clusterFile.write(now);
             } catch (IOException e) {
-                throw new UncheckedIOException("topics and settings cannot be kept", e);
+                throw new UncheckedIOException("cannot persist topics and settings", e);
             }
         });
     }

@@ -12,7 +12,7 @@ final class SingleNodeListener implements Membership.Listener {
 
     @Override
     public void onLeaseExpired(@Nullable Throwable lastFailure) {
-        LOG.log(System.Logger.Level.DEBUG, "The process stood still for longer than the broker's lease runs");
+        LOG.log(System.Logger.Level.DEBUG, "The process was paused for longer than the broker's lease");
     }
 
     @Override
@@ -20,7 +20,7 @@ final class SingleNodeListener implements Membership.Listener {
 
     @Override
     public void onFenced(long brokerEpoch) {
-        unexpected("deposed");
+        unexpected("fenced");
     }
 
     @Override

@@ -59,7 +59,7 @@ final class SnapshotFile {
             return content.read(in);
         } catch (EOFException | UTFDataFormatException e) {
             throw new EmbeddedBrokerException(
-                    path + " is damaged: restore it from a backup, or name another directory", e);
+                    path + " is damaged: restore it from a backup, or choose another directory", e);
         }
     }
 

@@ -15,7 +15,7 @@ class ConcurrentResetTest {
     private static final List<TopicToCreate> DECLARED =
             List.of(new TopicToCreate("orders", 3, Map.of()), new TopicToCreate("others", 2, Map.of()));
 
-    /** As a producer does that goes on: whenever the topic is gone, it is created in another way. */
+    /** Simulates a running producer, which auto-creates the topic with other settings whenever it is deleted. */
     private static final class Disturbed implements Requests {
 
         private final Requests requests;
@@ -35,7 +35,7 @@ class ConcurrentResetTest {
     }
 
     @Test
-    void topicsOfTheStartComeBackAsTheyWereThoughSomebodyElseCreatesThem() {
+    void restoresDeclaredTopicsDespiteConcurrentAutoCreation() {
         try (BrokerRuntime engine = BrokerRuntime.start(0, null, BrokerSettings.of(Map.of()))) {
             BrokerAdmin administration = new BrokerAdmin(engine);
             administration.create(DECLARED);

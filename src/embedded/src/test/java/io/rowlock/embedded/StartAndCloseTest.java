@@ -15,14 +15,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts that succeed and starts that do not; what stock clients do with a broker is tested in {@code src/harness/contract}. */
+/** Tests successful and failed starts. The tests with Kafka's clients are in {@code src/harness/contract}. */
 class StartAndCloseTest {
 
     private static final String TEMPORARY = "java.io.tmpdir";
 
     private final String usual = System.getProperty(TEMPORARY);
 
-    /** One in which nobody else makes anything. */
+    /** A temporary directory that only this test uses. */
     @TempDir
     private Path temporary;
 
@@ -49,7 +49,7 @@ class StartAndCloseTest {
         }
     }
 
-    /** As a test that runs out of time is, whose try-with-resources closes the broker. */
+    /** A test that times out is interrupted, and its try-with-resources then closes the broker. */
     @Test
     void closesCleanlyOnAnInterruptedThread() throws IOException {
         EmbeddedBroker broker = EmbeddedBroker.start();
@@ -66,7 +66,7 @@ class StartAndCloseTest {
     }
 
     @Test
-    void saysWhatIsWrongAndLeavesNothingOfAFailedStart() throws IOException {
+    void aFailedStartReportsItsCauseAndCleansUp() throws IOException {
         assertThatThrownBy(() ->
                         EmbeddedBroker.builder().setting("num.partition", "3").start())
                 .isInstanceOf(EmbeddedBrokerException.class)
@@ -78,7 +78,7 @@ class StartAndCloseTest {
             assertThatThrownBy(() -> EmbeddedBroker.builder().port(first.port()).start())
                     .isInstanceOf(EmbeddedBrokerException.class)
                     .hasMessageContaining("127.0.0.1:" + first.port())
-                    .hasMessageContaining("name another port");
+                    .hasMessageContaining("choose another port");
         }
         assertThat(temporaryDirectories()).isEmpty();
     }
@@ -94,9 +94,9 @@ class StartAndCloseTest {
         assertThat(directory.toFile().list()).containsExactly("orders-0");
     }
 
-    /** Its topics are in PostgreSQL: an embedded broker would find none, and might take their names. */
+    /** Its topics are in PostgreSQL. An embedded broker would not find them, and might reuse their names. */
     @Test
-    void theDirectoryOfANodeIsRefused(@TempDir Path directory) throws IOException {
+    void theDirectoryOfANodeIsRejected(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("meta.properties"), "version=1\n");
         assertThatThrownBy(
                         () -> EmbeddedBroker.builder().dataDirectory(directory).start())

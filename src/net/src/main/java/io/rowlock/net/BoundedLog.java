@@ -39,7 +39,7 @@ public final class BoundedLog {
         if (before < 0) {
             return;
         }
-        String text = before == 0 ? message.get() : message.get() + " (" + before + " such lines were left out before)";
+        String text = before == 0 ? message.get() : message.get() + " (" + before + " similar lines were suppressed)";
         if (cause == null) {
             logger.log(level, text);
         } else {

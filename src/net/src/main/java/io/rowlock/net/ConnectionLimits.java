@@ -34,7 +34,8 @@ public record ConnectionLimits(
         requireRange("inFlightBytesMax", inFlightBytesMax, 1, Integer.MAX_VALUE);
         requireRange("pendingWriteBytesMax", pendingWriteBytesMax, 1, Integer.MAX_VALUE);
         if (idleMax.isNegative() || overdraftTimeout.isNegative() || overdraftTimeout.isZero()) {
-            throw new IllegalArgumentException("idleMax " + idleMax + " or lastResortMax " + overdraftTimeout);
+            throw new IllegalArgumentException("idleMax must not be negative, and overdraftTimeout must be positive: "
+                    + idleMax + ", " + overdraftTimeout);
         }
     }
 
@@ -95,7 +96,7 @@ public record ConnectionLimits(
 
     private static void requireRange(String name, int value, int min, int max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException(name + " is " + value + ", not within " + min + " and " + max);
+            throw new IllegalArgumentException(name + " must be between " + min + " and " + max + ", not " + value);
         }
     }
 }

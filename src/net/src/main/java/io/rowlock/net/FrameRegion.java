@@ -73,7 +73,7 @@ final class FrameRegion extends AbstractReferenceCounted implements FileRegion {
     @Override
     public long transferTo(WritableByteChannel target, long position) throws IOException {
         if (position != transferred) {
-            throw new IllegalArgumentException("asked for " + position + " after " + transferred + " bytes");
+            throw new IllegalArgumentException("position must be " + transferred + ", not " + position);
         }
         if (next == pieces.size()) {
             return 0;

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Encodes and writes one frame: the slices of its buffer, and the records between them. */
 @SuppressWarnings("FutureReturnValueIgnored")
-public // what fails closes the channel, which is heard of
+public // a failed write closes the channel, which its handler sees
 final class FrameWriter {
     private FrameWriter() {}
 

@@ -40,7 +40,7 @@ public final class MemoryBudget {
     /** Creates a budget of {@code limit} bytes. */
     public MemoryBudget(long limit) {
         if (limit <= 0) {
-            throw new IllegalArgumentException("a budget of " + limit + " bytes");
+            throw new IllegalArgumentException("the memory budget must be positive, not " + limit);
         }
         this.limit = limit;
     }

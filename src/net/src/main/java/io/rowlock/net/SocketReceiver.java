@@ -21,21 +21,21 @@ public final class SocketReceiver {
 
     /**
      * @param resumed runs when memory is granted
-     * @param refuse receives the reason why the connection must be closed
+     * @param reject receives the reason why the connection must be closed
      */
     public SocketReceiver(
             Channel channel,
             ConnectionResources shared,
             Scheduler scheduler,
             Runnable resumed,
-            Consumer<String> refuse) {
+            Consumer<String> reject) {
         this.channel = channel;
         this.limits = shared.limits();
         this.reader = new FrameReader(shared.allocator(), shared.budget(), limits);
         this.claim = new MemoryClaim(shared.budget(), reader, channel, this::granted);
         this.scheduler = scheduler;
         this.resumed = resumed;
-        this.reject = refuse;
+        this.reject = reject;
     }
 
     public FrameReader reader() {
@@ -71,7 +71,7 @@ public final class SocketReceiver {
             int overdraft = ++overdrafts;
             scheduler.schedule(limits.overdraftTimeout(), () -> {
                 if (overdraft == overdrafts && reader.overdrawing()) {
-                    reject.accept("its frame did not arrive in time while the memory for requests was used up");
+                    reject.accept("its frame did not arrive in time while the memory for requests was exhausted");
                 }
             });
         }

@@ -28,7 +28,7 @@ class CallerLoopSchedulerTest {
     }
 
     @Test
-    void anEventLoopCountsItsOwnMoments() throws Exception {
+    void anEventLoopRunsItsOwnTimers() throws Exception {
         for (Executor loop : VertxInternals.eventLoops(vertx)) {
             CompletableFuture<Thread> ran = new CompletableFuture<>();
             CompletableFuture<Thread> caller = new CompletableFuture<>();
@@ -41,9 +41,9 @@ class CallerLoopSchedulerTest {
         assertThat(counted).isEmpty();
     }
 
-    /** The thread that counts has more to do than this. */
+    /** The fallback scheduler's thread has other work to do. */
     @Test
-    void forOtherThreadsSomebodyElseCountsAndALoopRunsTheTask() throws Exception {
+    void otherThreadsUseTheFallbackAndALoopRunsTheTask() throws Exception {
         CompletableFuture<Thread> ran = new CompletableFuture<>();
         Scheduler.Timer timer = timers.schedule(Duration.ofMillis(3), () -> ran.complete(Thread.currentThread()));
         assertThat(timer.cancel()).isTrue();

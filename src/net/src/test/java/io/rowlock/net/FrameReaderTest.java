@@ -25,7 +25,7 @@ class FrameReaderTest {
         assertThat(pool.pinnedDirectMemory()).isZero();
     }
 
-    /** A frame in somebody's hands. */
+    /** A frame that is still in use. */
     private record Lent(ByteBuf frame, ReceiveBuffer source, ByteBuf content) {
         void check() {
             assertThat(frame).isEqualTo(content);
@@ -33,12 +33,12 @@ class FrameReaderTest {
     }
 
     /**
-     * Frames of all sizes, read in pieces of all sizes, partly in place and partly from foreign buffers, given back in any
-     * order: each is what was sent, also while later bytes are read, and in the end nothing is held.
+     * Reads frames of all sizes in chunks of all sizes, from the reader's own and from foreign buffers, and releases
+     * them in any order. Each frame keeps its content while later bytes are read, and no memory is left at the end.
      */
     @ParameterizedTest
     @CsvSource({"1,1", "2,1", "3,1", "4,1", "5,1", "6,1", "7,1", "8,1", "9,64", "10,64"})
-    void everyFrameIsWhatWasSentAndEverythingIsGivenBack(long seed, int scale) throws Exception {
+    void framesKeepTheirContentAndAllMemoryIsReleased(long seed, int scale) throws Exception {
         Random random = new Random(seed);
         boolean tight = seed % 2 == 0;
         MemoryBudget budget = new MemoryBudget((tight ? 4000L : 1 << 20) * scale);
@@ -99,7 +99,7 @@ class FrameReaderTest {
         reader.granted(bytes, grants.get(0));
     }
 
-    /** Gives frames back, oldest first or last, until {@code left} remain. */
+    /** Releases frames, oldest first or last, until {@code left} remain. */
     private static void giveBack(FrameReader reader, List<Lent> lent, int left) {
         for (int i = 0; lent.size() > left; i++) {
             Lent back = lent.remove(i % 2 == 0 ? lent.size() - 1 : 0);
@@ -158,7 +158,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void aRequestHoldsAboutAsMuchAsItsConnectionBringsLately() throws Exception {
+    void bufferSizeFollowsRecentTraffic() throws Exception {
         MemoryBudget budget = new MemoryBudget(1 << 20);
         FrameReader reader = new FrameReader(pool, budget, ConnectionLimits.defaults());
         assertThat(request(reader, 16_500)).isEqualTo(new Received(1, ReceiveBufferSizer.MIN_BYTES));
@@ -173,7 +173,7 @@ class FrameReaderTest {
 
     private record Received(int reads, int heldBytes) {}
 
-    /** One that is there all at once, and is answered. */
+    /** Simulates a request that arrives in one read and gets its response. */
     private static Received request(FrameReader reader, int bytes) throws FrameException {
         ByteBuf wire = TestSupport.frame(new byte[bytes]);
         int reads = 0;
@@ -190,7 +190,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void smallRequestsPassWhenTheBudgetIsSpent() throws Exception {
+    void smallRequestsPassWhenTheBudgetIsExhausted() throws Exception {
         MemoryBudget budget = new MemoryBudget(100);
         assertThat(budget.tryReserve(100)).isTrue();
         FrameReader reader =

@@ -45,7 +45,7 @@ class FrameRegionTest {
     }
 
     @Test
-    void shortRecordsLeaveWithWhatStandsAroundThemAndLongOnesByThemselves() throws IOException {
+    void smallRecordSetsShareAWriteAndLargeOnesGetTheirOwn() throws IOException {
         FrameRegion frame = new FrameRegion(List.of(
                 inMemory(50),
                 inFile(COPIED),
@@ -63,7 +63,7 @@ class FrameRegionTest {
     }
 
     @Test
-    void everyByteLeavesOnceHoweverLittleTheSocketTakes() throws IOException {
+    void partialWritesSendEveryByteOnce() throws IOException {
         int[] sizes = {1, 40, 5_000, COPIED - 1, COPIED, COPIED + 1, 3 * COPIED};
         List<Records> pieces = new ArrayList<>();
         ByteBuf expected = Unpooled.buffer().writeZero(socket.write(ByteBuffer.allocate(BoundedSocket.CAPACITY)));

@@ -56,7 +56,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void whoLeavesTheLineMakesWayForTheNext() {
+    void aCancelledClaimUnblocksTheNext() {
         assertThat(budget.tryReserve(60)).isTrue();
         MemoryBudget.Claim overdraft = claim("overdraft", 50);
         budget.await(overdraft);

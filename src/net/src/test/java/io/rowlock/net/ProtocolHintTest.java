@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProtocolHintTest {
 
     @Test
-    void namesWhatTheFirstBytesAreOf() {
+    void recognizesProtocolsByTheirFirstBytes() {
         assertThat(ProtocolHint.hint(0x16030100)).contains("TLS");
         assertThat(ProtocolHint.hint(0x16030300)).contains("TLS");
         assertThat(ProtocolHint.hint(0x16020300)).isEmpty();

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** What the tests of connections share. */
+/** Fixtures for the connection tests. */
 public final class TestSupport {
-    /** Time stands still: only bounds on log lines depend on it. */
+    /** A stopped clock. Only the rate limit of log lines depends on it. */
     static final Clock CLOCK = new Clock() {
         @Override
         public long wallMillis() {
@@ -35,12 +35,12 @@ public final class TestSupport {
 
     private TestSupport() {}
 
-    /** A pool without caches, so that its figure for pinned memory tells what was not released. */
+    /** A pool without caches, so that its pinned memory shows leaks. */
     public static PooledByteBufAllocator pool() {
         return pool(() -> false);
     }
 
-    /** One that has no memory while {@code spent} says so. */
+    /** A pool that fails allocations while {@code spent} is true. */
     public static PooledByteBufAllocator pool(BooleanSupplier spent) {
         return new PooledByteBufAllocator(true, 0, 1, 8192, 8, 0, 0, false) {
             @Override
@@ -76,7 +76,7 @@ public final class TestSupport {
         return bytes;
     }
 
-    /** Records at the beginning of a file, as the log has them. */
+    /** Records at the start of a file, like those of a log segment. */
     public record FileRecords(FileChannel channel, int sizeInBytes) implements TransferableRecords {
         @Override
         public long transferTo(long from, WritableByteChannel target) throws IOException {
@@ -95,7 +95,7 @@ public final class TestSupport {
         public void release() {}
     }
 
-    /** An answer of these bytes and, after them, these records; counts how often it was released. */
+    /** A response of the given bytes followed by the given records. It counts its releases. */
     public static final class Answer implements Response {
         public final AtomicInteger releases = new AtomicInteger();
         public final AtomicInteger encodings = new AtomicInteger();

@@ -25,7 +25,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
 
-/** As another project's tests use it: with Kafka's own clients, on this machine and in a container beside it. */
+/** Uses the container as another project's tests would: with Kafka's clients, on the host and in a second container. */
 @Timeout(900)
 @LongTier
 class RowlockContainerTest {
@@ -66,7 +66,7 @@ class RowlockContainerTest {
         }
     }
 
-    /** Kafka's console consumer in a container, which ends with the first record. */
+    /** Runs Kafka's console consumer in a container, which exits after the first record. */
     private static GenericContainer<?> reader(Network network) {
         String libraries = ProjectLayout.kafkaClassPath().replace("/*", "");
         return new GenericContainer<>(NodeImage.NAME)

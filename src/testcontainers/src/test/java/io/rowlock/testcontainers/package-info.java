@@ -1,4 +1,4 @@
-/** The container as other projects' tests use it. */
+/** Tests of the container. */
 @NullMarked
 package io.rowlock.testcontainers;
 

@@ -53,7 +53,7 @@ public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, C
             try {
                 then.accept(result, failure == null ? null : unwrap(failure));
             } catch (RuntimeException | Error e) {
-                LOG.log(System.Logger.Level.ERROR, "A defect of the client", e);
+                LOG.log(System.Logger.Level.ERROR, "Unexpected exception in the client. This is a bug in Rowlock", e);
             }
         });
     }

@@ -31,7 +31,7 @@ public final class RetryPolicy {
         attempt(
                 outcome,
                 loop.now() + limit.toNanos(),
-                what + " did not come about within " + limit.toMillis() + " ms: ",
+                what + " did not complete within " + limit.toMillis() + " ms: ",
                 attempt,
                 1);
         return outcome;

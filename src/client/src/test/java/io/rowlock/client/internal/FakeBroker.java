@@ -45,48 +45,50 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The far end of a client's connections: a broker whose only topic has partitions that never end, and which counts what it is asked for. */
+/**
+ * A simulated broker with one topic, whose partitions have endless records. It counts the requests that it receives.
+ */
 public final class FakeBroker implements PeerNetwork {
 
     public static final String TOPIC = "endless";
     public static final int BATCH_RECORDS = 10;
     public static final int BATCH_BYTES = 10_000;
-    /** What it says is the latest offset, though there is more. */
+    /** The end offset that it reports, although it serves more records. */
     public static final long LATEST = 1_000;
-    /** Between a request and its answer. */
+    /** The time between a request and its response. */
     public static final Duration DELAY = Duration.ofMillis(1);
 
     private final Scheduler scheduler;
     private final int partitions;
-    /** What becomes of the answer for a partition on its way, by its index. */
+    /** Modifies the response for a partition, by partition index. */
     public final Map<Integer, UnaryOperator<PartitionData>> spoilt = new HashMap<>();
 
-    /** What it answers to everything else, and to questions for offsets. */
+    /** The handlers of all other APIs, and of ListOffsets. */
     public final Map<ApiKey, UnaryOperator<ApiMessage>> others = new EnumMap<>(ApiKey.class);
 
-    /** All brokers, by their ids, as this one says. */
+    /** The brokers in its metadata, by id. */
     public final Map<Integer, String> hosts = new HashMap<>(Map.of(1, "broker"));
 
-    /** Who leads all partitions, as this one says. */
+    /** The leader of all partitions in its metadata. */
     public int leader = 1;
 
     public int leaderEpoch;
 
     private final List<CompletableFuture<Void>> connections = new ArrayList<>();
 
-    /** Another one is that of a topic made anew. */
+    /** Changing it simulates a re-created topic. */
     public UUID topicId = new UUID(1, 1);
 
-    /** The topic's id as it tells it, where that is out of date. */
+    /** A stale topic id to report in its metadata. */
     public @Nullable UUID describedId;
 
-    /** What it says of the topic. */
+    /** The topic's error in its metadata. */
     public ErrorCode topicError = ErrorCode.NONE;
 
-    /** Between a request and its answer, where that is not {@link #DELAY}. */
+    /** The response delays that differ from {@link #DELAY}. */
     public final Map<ApiKey, Duration> delays = new EnumMap<>(ApiKey.class);
 
-    /** The topics that somebody wanted to know of last. */
+    /** The topics in the last Metadata request. */
     public List<String> described = List.of();
 
     public int fetches;
@@ -184,7 +186,7 @@ public final class FakeBroker implements PeerNetwork {
         return offsets(request, timestamp -> timestamp == OffsetLookup.LATEST ? LATEST : 0);
     }
 
-    /** The answer with the offset that each timestamp has. */
+    /** Builds a response with the offset for each timestamp. */
     public static ListOffsetsResponse offsets(ListOffsetsRequest request, LongUnaryOperator offsetAt) {
         return new ListOffsetsResponse()
                 .setTopics(request.topics().stream()
@@ -198,7 +200,7 @@ public final class FakeBroker implements PeerNetwork {
                         .toList());
     }
 
-    /** Without a session, so that each request names all that is wanted. */
+    /** Creates no fetch session, so that each request lists all partitions. */
     private FetchResponse records(FetchRequest request) {
         fetches++;
         List<FetchableTopicResponse> topics = new ArrayList<>();

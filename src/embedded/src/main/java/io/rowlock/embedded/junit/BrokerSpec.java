@@ -29,7 +29,9 @@ record BrokerSpec(List<String> topics, List<String> settings) {
             builder.topic(topic.substring(0, colon), Integer.parseInt(topic.substring(colon + 1)));
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(
-                    "'" + topic + "' in @WithRowlock is no topic: write orders, or orders:12 for 12 partitions", e);
+                    "'" + topic
+                            + "' in @WithRowlock is not a valid topic: write orders, or orders:12 for 12 partitions",
+                    e);
         }
     }
 
@@ -37,7 +39,7 @@ record BrokerSpec(List<String> topics, List<String> settings) {
         int equals = setting.indexOf('=');
         if (equals < 0) {
             throw new ExtensionConfigurationException(
-                    "'" + setting + "' in @WithRowlock is no setting: write it as num.partitions=3");
+                    "'" + setting + "' in @WithRowlock is not a valid setting: write it as num.partitions=3");
         }
         builder.setting(
                 setting.substring(0, equals).strip(),

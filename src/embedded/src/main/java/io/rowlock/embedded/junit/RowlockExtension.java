@@ -35,7 +35,7 @@ public final class RowlockExtension
         Class<?> testClass = context.getRequiredTestClass();
         WithRowlock annotation = AnnotationSupport.findAnnotation(testClass, WithRowlock.class)
                 .orElseThrow(() -> new ExtensionConfigurationException(
-                        testClass.getName() + " has no @WithRowlock, which says what broker it needs"));
+                        testClass.getName() + " has no @WithRowlock annotation: add it to declare the broker"));
         BrokerSpec wanted = BrokerSpec.of(annotation);
         TrackedBroker broker = annotation.scope() == Scope.SUITE
                 ? OF_SUITE.computeIfAbsent(wanted, BrokerSpec::start)
@@ -76,7 +76,7 @@ public final class RowlockExtension
     private static TrackedBroker broker(ExtensionContext context) {
         TrackedBroker broker = store(context).get(TrackedBroker.class, TrackedBroker.class);
         if (broker == null) {
-            throw new ExtensionConfigurationException("@WithRowlock belongs on the class, not on a method of it");
+            throw new ExtensionConfigurationException("@WithRowlock must be on the test class, not on a method");
         }
         return broker;
     }

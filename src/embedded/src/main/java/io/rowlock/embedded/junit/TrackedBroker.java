@@ -56,8 +56,9 @@ final class TrackedBroker {
     private void reset() {
         if (runningTest != null) {
             throw new ExtensionConfigurationException(
-                    "Another test still uses this broker, and would lose everything in it. Run the tests of a class with @WithRowlock one"
-                            + " after the other, by @Execution(ExecutionMode.SAME_THREAD); classes that run beside each other need scope = CLASS");
+                    "Another test still uses this broker, and a reset would delete its data. Run the tests of a"
+                            + " @WithRowlock class sequentially, with @Execution(ExecutionMode.SAME_THREAD)."
+                            + " Classes that run in parallel need scope = CLASS");
         }
         broker.reset();
         usedByTest = false;

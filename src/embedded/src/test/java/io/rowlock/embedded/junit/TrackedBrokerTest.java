@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
-/** What JUnit's own order of events does not show. */
+/** Tests the sequences of callbacks that JUnit's normal order does not produce. */
 class TrackedBrokerTest {
 
     private final TrackedBroker broker = new TrackedBroker(EmbeddedBroker.start());
@@ -19,7 +19,7 @@ class TrackedBrokerTest {
     }
 
     @Test
-    void aTestBesideAnotherIsRefusedAndLeavesItAlone() {
+    void aParallelTestIsRejectedWithoutDisturbingTheRunningOne() {
         broker.beginClass();
         broker.beginTest("one");
         assertThatThrownBy(() -> broker.beginTest("other"))
@@ -32,7 +32,7 @@ class TrackedBrokerTest {
     }
 
     @Test
-    void whatAClassPreparedIsGoneForTheNextThoughItsTestsNeverRan() {
+    void resetsTheSetupOfAClassWhoseTestsNeverRan() {
         broker.beginClass();
         broker.broker().createTopic("prepared", 1);
         broker.beginClass();

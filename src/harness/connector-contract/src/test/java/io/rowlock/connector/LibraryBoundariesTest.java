@@ -8,8 +8,10 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.rowlock.net.VertxInternals;
 
-/** Dependency rules for the modules that run inside an application: connector, client, embedded broker and their dependencies. */
-@AnalyzeClasses(packages = "io.rowlock", importOptions = ImportOption.DoNotIncludeTests.class)
+/** Dependency rules for the modules that run inside an application: connector, client, embedded broker and net. */
+@AnalyzeClasses(
+        packages = {"io.rowlock.connector", "io.rowlock.client", "io.rowlock.embedded", "io.rowlock.net"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
 class LibraryBoundariesTest {
 
     @ArchTest

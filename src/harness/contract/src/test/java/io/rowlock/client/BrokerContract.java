@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What contracts with any broker begin with: a server for all tests, and a client and the name of a topic for each. */
+/** The base of the contracts: one server for all tests, and a client and a topic name for each test. */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class BrokerContract {
 
@@ -31,7 +31,7 @@ abstract class BrokerContract {
     String topic = "";
     RowlockClient client = RowlockClient.create(vertx, ClientConfig.of("127.0.0.1:1"));
 
-    /** Before the first is started. */
+    /** A placeholder until the server is started. */
     private static final class NoServer implements TestServer {
         @Override
         public String bootstrap() {
@@ -45,7 +45,7 @@ abstract class BrokerContract {
         public void close() {}
     }
 
-    /** The broker that the contract is with. */
+    /** Starts the broker under test. */
     abstract TestServer start(Path home);
 
     @BeforeAll
@@ -101,7 +101,7 @@ abstract class BrokerContract {
                 if (!(e.getCause() instanceof InvalidReplicationFactorException)) {
                     throw e;
                 }
-                // Apache Kafka takes a broker that stood still for gone, until its next heartbeat.
+                // Apache Kafka fences a stalled broker until its next heartbeat.
                 return false;
             }
         });

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Test;
 
-/** What a consumer that is told its partitions does with any broker; a stock producer wrote the records. */
+/** The contract of a consumer with manually assigned partitions. Kafka's producer writes the records. */
 abstract class ConsumerContract extends BrokerContract {
 
     private static final ConsumerConfig CONFIG = ConsumerConfig.defaults();
@@ -34,7 +34,7 @@ abstract class ConsumerContract extends BrokerContract {
         return Subscription.partitions(starts);
     }
 
-    /** Numbers as values, with their number as the timestamp, to partition 0. */
+    /** Sends numbers to partition 0, each as both value and timestamp. */
     private void produce(int from, int to) {
         try (StockProducer producer = producer(Map.of())) {
             for (int i = from; i < to; i++) {
@@ -52,7 +52,7 @@ abstract class ConsumerContract extends BrokerContract {
     }
 
     @Test
-    final void readsWhatRecordsHaveInEveryCodec() throws Exception {
+    final void readsAllRecordFieldsInEveryCodec() throws Exception {
         create(2, Map.of());
         int each = 500;
         List<CompressionType> codecs = List.of(CompressionType.values());
@@ -96,7 +96,7 @@ abstract class ConsumerContract extends BrokerContract {
     }
 
     @Test
-    final void beginsWhereItIsTold() throws Exception {
+    final void startsAtTheRequestedOffset() throws Exception {
         create(1, Map.of());
         produce(0, 100);
         Map<StartOffset, Long> firsts = Map.of(
@@ -105,12 +105,12 @@ abstract class ConsumerContract extends BrokerContract {
                 StartOffset.since(70), 70L,
                 StartOffset.since(1_000), 100L,
                 StartOffset.latest(), 100L,
-                // Without a group, as autoOffsetReset says.
+                // Without a group, autoOffsetReset applies.
                 StartOffset.committed(), 100L);
         List<Begun> all = firsts.entrySet().stream()
                 .map(first -> begin(first.getKey(), first.getValue()))
                 .toList();
-        // Whoever begins at the end must have looked for it before more comes.
+        // A consumer that starts at the end must resolve its position before more records arrive.
         all.forEach(begun -> Wait.until(
                 "the start is known",
                 () -> begun.consumer().positions().await().atMost(PATIENCE).containsKey(partition(0))));
@@ -125,7 +125,7 @@ abstract class ConsumerContract extends BrokerContract {
         }
     }
 
-    /** @param first the offset that is to come first */
+    /** @param first the expected first offset */
     private record Begun(Consumer consumer, Received received, long first) {}
 
     private Begun begin(StartOffset start, long first) {
@@ -226,9 +226,9 @@ abstract class ConsumerContract extends BrokerContract {
                         why -> assertThat(why.partitions()).containsExactly(partition(0)));
     }
 
-    /** Each record once and in order, over lost connections and answers. */
+    /** Each record arrives once and in order, despite lost connections and responses. */
     @Test
-    final void goesOnWhenTheBrokerRestarts() throws Exception {
+    final void continuesAfterABrokerRestart() throws Exception {
         create(2, Map.of());
         Consumer consumer = client.consumer(CONFIG, partitions(2, StartOffset.earliest()));
         Received received = new Received(consumer);
@@ -245,7 +245,7 @@ abstract class ConsumerContract extends BrokerContract {
     }
 
     @Test
-    final void lookAfterTopics() throws Exception {
+    final void administersTopics() throws Exception {
         io.rowlock.client.Admin admin = client.admin();
         NewTopic wanted = new NewTopic(topic, 3, NewTopic.DEFAULT, Map.of("cleanup.policy", "compact"));
         String other = topic + "-other";

@@ -2,7 +2,7 @@ package io.rowlock.client;
 
 import java.nio.file.Path;
 
-/** The contract with a broker in this process. */
+/** Runs the contract against the embedded broker. */
 class EmbeddedGroupTest extends GroupContract {
 
     @Override

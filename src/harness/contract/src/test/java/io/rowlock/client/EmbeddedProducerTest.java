@@ -6,7 +6,7 @@ import io.smallrye.mutiny.Multi;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The contract with a broker in this process. */
+/** Runs the contract against the embedded broker. */
 class EmbeddedProducerTest extends ProducerContract {
 
     @Override
@@ -14,7 +14,7 @@ class EmbeddedProducerTest extends ProducerContract {
         return TestServer.embedded(home);
     }
 
-    /** Records that do not fit wait, and go when there is room, in their order. */
+    /** Records that do not fit wait for space, and keep their order. */
     @Test
     void aSmallBufferOnlySlowsDown() {
         Producer producer = client.producer(

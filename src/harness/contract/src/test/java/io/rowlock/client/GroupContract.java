@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What members of a group do with any broker, among themselves and with stock consumers. */
+/** The contract of group members, among themselves and together with Kafka's consumers. */
 abstract class GroupContract extends BrokerContract {
 
     private static final int PARTITIONS = 4;
 
-    /** Those that only join hear of a rebalance with their next heartbeat. */
+    /** Members learn of a rebalance from their next heartbeat. */
     private static final Duration HEARTBEAT = Duration.ofMillis(200);
 
     private GroupConfig group() {
@@ -44,7 +44,7 @@ abstract class GroupContract extends BrokerContract {
         return new SteadyStream(client.producer(ProducerConfig.defaults()), topic, PARTITIONS);
     }
 
-    /** Each that was sent, once, whoever read it. */
+    /** Asserts that the members together read each record exactly once. */
     private static void assertAllOnce(SteadyStream stream, List<Integer> numbers) {
         int sent = stream.sentTo(0).size() * PARTITIONS;
         assertThat(numbers.stream().sorted().toList())
@@ -55,7 +55,7 @@ abstract class GroupContract extends BrokerContract {
         return Stream.of(members).flatMap(member -> member.numbers().stream()).toList();
     }
 
-    /** What does not move stays, and what moves is committed before somebody else has it. */
+    /** Partitions that do not move stay assigned. The others are committed before their next owner gets them. */
     @ParameterizedTest
     @EnumSource
     final void membersComeAndGoAndEveryRecordIsReadOnce(Assignor assignor) throws Exception {
@@ -93,7 +93,7 @@ abstract class GroupContract extends BrokerContract {
         GroupConfig group = group().withAssignors(List.of(assignor));
         Map<String, Object> stock = Map.of("heartbeat.interval.ms", (int) HEARTBEAT.toMillis());
         SteadyStream stream = stream();
-        // Whoever comes first divides the partitions.
+        // The first member becomes the group leader.
         StockMember stockLeader = new StockMember(bootstrap(), group.id(), topic, stock);
         stockLeader.awaitPartitions(PARTITIONS);
         Member ours = join(group);
@@ -124,7 +124,7 @@ abstract class GroupContract extends BrokerContract {
     }
 
     @Test
-    final void nobodyGetsAPartitionBeforeItsOwnerIsDone() throws Exception {
+    final void aPartitionMovesOnlyAfterItsRevocationFinishes() throws Exception {
         create(PARTITIONS, Map.of());
         ConcurrentLinkedQueue<String> story = new ConcurrentLinkedQueue<>();
         CompletableFuture<Void> asked = new CompletableFuture<>();
@@ -149,7 +149,7 @@ abstract class GroupContract extends BrokerContract {
         };
         next.begin();
         asked.join();
-        // The group is stable again, without these partitions: whoever did not wait for them would have them by now.
+        // The group is stable again without these partitions. A member that did not wait would own them by now.
         Wait.until("the next one is a member", () -> isStable(group().id(), 2));
         done.complete(null);
         Wait.until("the next one has its share", () -> story.size() == 3);
@@ -174,10 +174,10 @@ abstract class GroupContract extends BrokerContract {
     }
 
     @Test
-    final void commitsCountInTheirOrderWhateverHappens() throws Exception {
+    final void commitsApplyInOrderDespiteFailures() throws Exception {
         create(1, Map.of());
         TopicPartition partition = new TopicPartition(topic, 0);
-        // Not as a member: a broker that restarts may not know its members any more.
+        // Commits without membership, because a restarted broker may have lost its members.
         Member member = new Member(client, group(), Subscription.partitions(Map.of(partition, StartOffset.committed())))
                 .begin();
         member.awaitPartitions(1);
@@ -207,7 +207,7 @@ abstract class GroupContract extends BrokerContract {
     }
 
     @Test
-    final void whoIsTakenForDeadHearsOfItAndComesBack() throws Exception {
+    final void anEvictedMemberLosesItsPartitionsAndRejoins() throws Exception {
         create(PARTITIONS, Map.of());
         Member member = join(group());
         member.awaitPartitions(PARTITIONS);
@@ -222,7 +222,7 @@ abstract class GroupContract extends BrokerContract {
         member.close();
     }
 
-    /** Nobody else hears that it was away. */
+    /** The other members see no rebalance. */
     @Test
     final void aStaticMemberComesBackToItsPartitions() throws Exception {
         create(PARTITIONS, Map.of());

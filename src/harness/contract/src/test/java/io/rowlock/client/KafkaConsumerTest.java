@@ -9,7 +9,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
-/** The contract with Apache Kafka, and what only that has yet. */
+/** Runs the contract against Apache Kafka, and tests features that only Kafka has. */
 class KafkaConsumerTest extends ConsumerContract {
 
     @Override
@@ -27,7 +27,7 @@ class KafkaConsumerTest extends ConsumerContract {
                 producer.send(new ProducerRecord<>(topic, 0, null, bytes(i)));
                 producer.send(new ProducerRecord<>(topic, 0, null, bytes(i)));
                 if (i % 3 == 0) {
-                    // Otherwise nothing of it might reach the broker.
+                    // Otherwise the records might never reach the broker.
                     producer.flush();
                     producer.transactions().abortTransaction();
                 } else {
@@ -44,7 +44,7 @@ class KafkaConsumerTest extends ConsumerContract {
             List<IncomingRecord> everything = new Received(lenient).await(61);
             assertThat(everything).hasSize(61);
             List<IncomingRecord> valid = new Received(strict).await(40);
-            // The last commit's marker is behind them, and the open transaction not read.
+            // The last commit marker follows the records, and the open transaction is not read.
             Map<TopicPartition, Long> end =
                     Map.of(partition(0), everything.get(60).offset());
             Wait.until(

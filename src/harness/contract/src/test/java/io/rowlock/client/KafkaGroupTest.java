@@ -2,7 +2,7 @@ package io.rowlock.client;
 
 import java.nio.file.Path;
 
-/** The contract with Apache Kafka. */
+/** Runs the contract against Apache Kafka. */
 class KafkaGroupTest extends GroupContract {
 
     @Override

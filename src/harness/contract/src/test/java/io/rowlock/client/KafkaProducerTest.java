@@ -3,7 +3,7 @@ package io.rowlock.client;
 import io.rowlock.testkit.tier.LongTier;
 import java.nio.file.Path;
 
-/** The contract with Apache Kafka. */
+/** Runs the contract against Apache Kafka. */
 @LongTier
 class KafkaProducerTest extends ProducerContract {
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A producer and a consumer with three brokers of which one dies, comes back, and leads again. */
+/** Tests a producer and a consumer against 3 brokers, one of which dies, returns and leads again. */
 class LeaderMovesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -75,7 +75,7 @@ class LeaderMovesTest {
         Received received = new Received(consumer);
         SteadyStream stream = new SteadyStream(producer, TOPIC, PARTITIONS);
         stream.awaitFurther();
-        // Or there might be nobody to lead in its place.
+        // Otherwise no other replica might be able to take over.
         awaitWithAdmin("all replicas are in sync", cluster, LeaderMovesTest::areInSync);
         first.kill();
         stream.awaitFurther();
@@ -99,12 +99,12 @@ class LeaderMovesTest {
         }
     }
 
-    /** Something that a broker is asked for. */
+    /** A condition that is checked with the admin client. */
     private interface Condition {
         boolean holds(Admin admin) throws ExecutionException, InterruptedException;
     }
 
-    /** Asks again where a broker has not heard of another one yet, or cannot say anything at the moment. */
+    /** Retries while a broker has stale metadata or is unavailable. */
     private static void awaitWithAdmin(String what, Brokers cluster, Condition condition) {
         Wait.await(what)
                 .atMost(SteadyStream.PATIENCE)

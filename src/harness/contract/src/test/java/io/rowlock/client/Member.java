@@ -13,10 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a group that notes what it reads and hears, and commits what it has read when it gives partitions up. */
+/** A group member that records what it reads and its rebalance events, and commits when partitions are revoked. */
 class Member implements RebalanceListener {
 
-    /** What a listener heard. */
+    /** A rebalance callback. */
     record Event(String what, Set<TopicPartition> partitions) {}
 
     final Consumer consumer;
@@ -77,7 +77,7 @@ class Member implements RebalanceListener {
         return List.copyOf(records);
     }
 
-    /** The numbers of a {@link SteadyStream} that came. */
+    /** Returns the received numbers of a {@link SteadyStream}. */
     List<Integer> numbers() {
         return records().stream()
                 .map(record ->

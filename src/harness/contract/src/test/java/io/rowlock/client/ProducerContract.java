@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the producer does with any broker; a stock consumer says what arrived. */
+/** The contract of the producer. Kafka's consumer checks what was written. */
 abstract class ProducerContract extends BrokerContract {
 
     private List<ConsumerRecord<byte[], byte[]>> read(int partitions, int count) {
@@ -70,7 +70,7 @@ abstract class ProducerContract extends BrokerContract {
     }
 
     @Test
-    final void keepsWhatARecordHasWhereKafkasClientsWouldPutIt() throws Exception {
+    final void preservesRecordFieldsAndPartitionsLikeKafka() throws Exception {
         create(5, Map.of());
         Producer producer = client.producer(ProducerConfig.defaults());
         List<OutgoingRecord> sent = IntStream.range(0, 200)
@@ -116,7 +116,7 @@ abstract class ProducerContract extends BrokerContract {
                 .isEqualTo(IntStream.range(0, 5_000).boxed().toList());
     }
 
-    /** Each record once, in order, although answers are lost with the broker that owed them. */
+    /** Each record is written once and in order, although the restart loses responses. */
     @Test
     final void nothingIsLostDoubledOrReorderedWhenTheBrokerRestarts() throws Exception {
         create(2, Map.of());
@@ -160,7 +160,7 @@ abstract class ProducerContract extends BrokerContract {
     }
 
     @Test
-    final void batchesAreCutToWhatATopicTakes() throws Exception {
+    final void splitsBatchesToFitTheTopicsLimit() throws Exception {
         create(1, Map.of("max.message.bytes", "2000"));
         Producer producer = client.producer(ProducerConfig.defaults());
         producer.sendAll(Multi.createFrom().range(0, 3_000).map(this::numbered))
@@ -179,7 +179,7 @@ abstract class ProducerContract extends BrokerContract {
     }
 
     @Test
-    final void saysWhatATopicDoesNotHave() throws Exception {
+    final void reportsAMissingPartition() throws Exception {
         create(2, Map.of());
         Producer producer = client.producer(ProducerConfig.defaults());
         assertThat(catchThrowable(() -> producer.send(OutgoingRecord.of("no topic", null, bytes(1)))
@@ -188,7 +188,7 @@ abstract class ProducerContract extends BrokerContract {
                 .isInstanceOfSatisfying(
                         RefusedException.class,
                         refusal -> assertThat(refusal.errorCode()).isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION));
-        // The client knows the topic from here on, so that a short time is enough on any machine.
+        // This caches the topic's metadata, so that a short timeout is enough on any machine.
         producer.send(numbered(1)).await().atMost(PATIENCE);
         Producer impatient = client.producer(ProducerConfig.defaults().withDeliveryTimeout(Duration.ofSeconds(3)));
         OutgoingRecord elsewhere = new OutgoingRecord(topic, 7, null, null, bytes(1), List.of());
@@ -198,7 +198,7 @@ abstract class ProducerContract extends BrokerContract {
     }
 
     @Test
-    final void aLeadersWordIsEnoughWhereThatIsAskedFor() throws Exception {
+    final void deliversWithLeaderAcks() throws Exception {
         create(1, Map.of());
         Producer producer = client.producer(ProducerConfig.defaults().withAcks(Acks.LEADER));
         producer.send(numbered(1)).await().atMost(PATIENCE);

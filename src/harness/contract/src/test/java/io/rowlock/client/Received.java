@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The records of a consumer, as they come. */
+/** Collects a consumer's records. */
 final class Received {
 
     private final Queue<IncomingRecord> records = new ConcurrentLinkedQueue<>();
@@ -28,7 +28,7 @@ final class Received {
         return List.copyOf(records);
     }
 
-    /** At least so many. */
+    /** Waits for at least this many records. */
     List<IncomingRecord> await(int count) {
         Wait.await(count + " records are received")
                 .atMost(SteadyStream.PATIENCE)
@@ -54,7 +54,7 @@ final class Received {
         subscription.cancel();
     }
 
-    /** The numbers of a {@link SteadyStream} that came from a partition, in order. */
+    /** Returns the numbers of a {@link SteadyStream} that were received from a partition, in order. */
     List<Integer> numbersOf(int partition) {
         return records.stream()
                 .filter(record -> record.partition() == partition)

@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** Numbers that are sent without end, in turns to each partition, while something happens to the brokers. */
+/** Sends consecutive numbers to the partitions in turn, while a test disturbs the brokers. */
 final class SteadyStream {
 
-    /** Also for a broker that starts anew meanwhile, which takes a busy machine minutes. */
+    /** Covers a broker restart, which takes minutes on a busy machine. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static final int ROUND = 300;
@@ -51,7 +51,7 @@ final class SteadyStream {
         return new OutgoingRecord(topic, number % partitions, null, null, value, List.of());
     }
 
-    /** Returns when whatever is under way at this moment is delivered, and more. */
+    /** Waits until the records now in flight, and some more, are delivered. */
     void awaitFurther() {
         int before = delivered.get();
         Wait.await("records are delivered")
@@ -60,13 +60,13 @@ final class SteadyStream {
         assertThat(sending).isNotCompletedExceptionally();
     }
 
-    /** Ends, when everything is delivered. */
+    /** Stops sending, and waits until all records are delivered. */
     void end() {
         enough.set(true);
         sending.join();
     }
 
-    /** What a partition must hold then: each number once, in order. */
+    /** Returns the expected content of a partition: each number once, in order. */
     List<Integer> sentTo(int partition) {
         return IntStream.range(0, delivered.get())
                 .filter(number -> number % partitions == partition)

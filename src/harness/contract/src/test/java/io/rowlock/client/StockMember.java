@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.IntegerDeserializer;
 
-/** A member of a group that is Kafka's own consumer, at its defaults. */
+/** A group member that uses Kafka's consumer with default settings. */
 final class StockMember {
 
     private final CompletableFuture<List<Integer>> reading;
@@ -48,7 +48,7 @@ final class StockMember {
         });
     }
 
-    /** Leaves the group; returns the numbers of a {@link SteadyStream} that came. */
+    /** Leaves the group, and returns the received numbers of a {@link SteadyStream}. */
     List<Integer> close() {
         enough = true;
         return reading.join();

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Kafka's own producer; whatever it could not write is a failure when it is flushed or closed. */
+/** Wraps Kafka's producer. A failed send fails the next flush or close. */
 final class StockProducer implements AutoCloseable {
 
     private final KafkaProducer<byte[], byte[]> producer;
@@ -19,7 +19,7 @@ final class StockProducer implements AutoCloseable {
     StockProducer(String bootstrap, Map<String, String> configs) {
         Map<String, Object> all = new HashMap<>(configs);
         all.put("bootstrap.servers", bootstrap);
-        // Apache Kafka may refuse a new topic's first batch, take the second, and then never take the first.
+        // Apache Kafka may reject a new topic's first batch, accept the second, and then never accept the first.
         all.put("max.in.flight.requests.per.connection", 1);
         this.producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
     }

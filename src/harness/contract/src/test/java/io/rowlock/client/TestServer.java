@@ -7,18 +7,20 @@ import io.rowlock.testkit.port.FreePorts;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A broker that a contract runs against. It deletes nothing for its age: some tests write records of 1970. */
+/**
+ * A broker that a contract runs against. It has no time-based retention, because some tests write records dated 1970.
+ */
 interface TestServer extends AutoCloseable {
 
     String bootstrap();
 
-    /** Ends it and starts it again, with its data, at the same address. */
+    /** Restarts the broker with its data, at the same address. */
     void restart();
 
     @Override
     void close();
 
-    /** Rowlock in this process. */
+    /** Starts an embedded Rowlock broker. */
     static TestServer embedded(Path data) {
         return new TestServer() {
             private EmbeddedBroker broker = start(FreePorts.take());
@@ -50,7 +52,7 @@ interface TestServer extends AutoCloseable {
         };
     }
 
-    /** Apache Kafka, which is killed where it is to restart. */
+    /** Starts Apache Kafka. A restart kills its process. */
     static TestServer kafka() {
         Map<String, String> settings = Map.of("group.initial.rebalance.delay.ms", "0", "log.retention.ms", "-1");
         KafkaProcess kafka = TestServers.kafka("contract", settings);

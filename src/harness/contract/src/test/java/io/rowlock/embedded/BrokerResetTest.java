@@ -26,7 +26,7 @@ class BrokerResetTest {
     }
 
     @Test
-    void nothingIsLeftButEmptyTopicsOfTheStart() {
+    void leavesOnlyEmptyDeclaredTopics() {
         produce(broker, "orders", "one");
         produce(broker, "others", "two");
         consume(broker, "readers", "orders", 1);
@@ -40,9 +40,9 @@ class BrokerResetTest {
         assertThat(consume(broker, "readers", "orders", 1)).containsExactly("three");
     }
 
-    /** An application that runs through all tests. */
+    /** Simulates an application that keeps running across tests. */
     @Test
-    void whoeverConsumesAtThatMomentGoesOn() {
+    void anActiveConsumerContinues() {
         try (KafkaConsumer<String, String> consumer = consumer(broker, "application", "orders")) {
             produce(broker, "orders", "one", "two");
             assertThat(next(consumer, 1)).contains("one");
@@ -58,7 +58,7 @@ class BrokerResetTest {
     }
 
     @Test
-    void aTopicOfTheStartComesBackThoughSomebodyWaitsForIt() {
+    void restoresADeclaredTopicThatAClientIsWaitingFor() {
         try (EmbeddedBroker strict = EmbeddedBroker.builder()
                         .setting("auto.create.topics.enable", "false")
                         .topic("orders", 1)
@@ -72,9 +72,9 @@ class BrokerResetTest {
         }
     }
 
-    /** With settings that are the topic's own. */
+    /** The topic has its own settings. */
     @Test
-    void topicsOfTheStartKeepTheirSettings() {
+    void declaredTopicsKeepTheirSettings() {
         try (EmbeddedBroker compacting = EmbeddedBroker.builder()
                 .topic("table", 3, Map.of("cleanup.policy", "compact"))
                 .start()) {

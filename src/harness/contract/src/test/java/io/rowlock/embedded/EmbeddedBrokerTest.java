@@ -13,11 +13,11 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
-/** Kafka's own clients use a broker in their own process. */
+/** Tests the embedded broker with Kafka's clients in the same process. */
 class EmbeddedBrokerTest {
 
     @Test
-    void aGroupReadsWhatAProducerWroteAndGoesOnWhereItEnded() {
+    void aGroupReadsProducedRecordsAndResumesAtItsOffset() {
         try (EmbeddedBroker broker = EmbeddedBroker.start()) {
             produce(broker, "greetings", "one", "two");
             assertThat(consume(broker, "readers", "greetings", 2)).containsExactly("one", "two");
@@ -27,7 +27,7 @@ class EmbeddedBrokerTest {
     }
 
     @Test
-    void brokersOfOneProcessKnowNothingOfEachOther() {
+    void brokersInOneProcessAreIndependent() {
         try (EmbeddedBroker one = EmbeddedBroker.builder().topic("a", 1).start();
                 EmbeddedBroker other = EmbeddedBroker.builder().topic("b", 1).start()) {
             produce(one, "a", "of one");

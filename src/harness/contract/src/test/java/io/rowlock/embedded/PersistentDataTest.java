@@ -38,7 +38,7 @@ class PersistentDataTest {
             produce(broker, "greetings", "four");
             assertThat(consume(broker, "readers", "greetings", 2)).containsExactly("three", "four");
         }
-        // Once more, since this one reads what a broker wrote that had something before.
+        // Restart again, to read the files of a broker that itself started from existing data.
         try (EmbeddedBroker broker = keeping(data).start()) {
             produce(broker, "greetings", "five");
             assertThat(consume(broker, "readers", "greetings", 1)).containsExactly("five");
@@ -47,9 +47,9 @@ class PersistentDataTest {
         }
     }
 
-    /** A killed process leaves its files as they are at some moment. */
+    /** A killed process leaves its files in the state of an arbitrary moment. */
     @Test
-    void whatAKilledProcessLeavesIsGoneOnWith() throws IOException {
+    void recoversTheDataOfAKilledProcess() throws IOException {
         Path killed = directory.resolve("killed");
         try (EmbeddedBroker broker = keeping(directory.resolve("data")).start()) {
             produce(broker, "greetings", "one", "two");

@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** What an application does with Kafka's own clients at their defaults. */
+/** Common operations with Kafka's clients at their default settings. */
 public final class StockClients {
 
     private StockClients() {}
@@ -54,7 +54,7 @@ public final class StockClients {
         return consumer;
     }
 
-    /** The next {@code count} values. */
+    /** Reads the next {@code count} values. */
     public static List<String> next(KafkaConsumer<String, String> consumer, int count) {
         List<String> values = new ArrayList<>();
         Wait.await(count + " values are received").untilAsserted(() -> {
@@ -64,7 +64,7 @@ public final class StockClients {
         return values;
     }
 
-    /** Reads as a group that commits what it read, and ends. */
+    /** Reads as a group member, commits, and closes. */
     public static List<String> consume(EmbeddedBroker broker, String group, String topic, int count) {
         try (KafkaConsumer<String, String> consumer = consumer(broker, group, topic)) {
             List<String> values = next(consumer, count);

@@ -33,7 +33,7 @@ public final class InFlightRequest implements Response {
 
     /**
      * @param correlationId unique among the connection's requests in flight
-     * @param answer completed by {@link #succeed} or {@link #fail}
+     * @param result completed by {@link #succeed} or {@link #fail}
      */
     public InFlightRequest(
             ApiKey api,
@@ -41,13 +41,13 @@ public final class InFlightRequest implements Response {
             ApiMessage request,
             int correlationId,
             String clientId,
-            CompletableFuture<ApiMessage> answer) {
+            CompletableFuture<ApiMessage> result) {
         this.api = api;
         this.version = version;
         this.request = request;
         this.correlationId = correlationId;
         this.clientId = clientId;
-        this.result = answer;
+        this.result = result;
     }
 
     /** Sets the timer to cancel when the request completes. */
@@ -81,8 +81,8 @@ public final class InFlightRequest implements Response {
     public ApiMessage read(ByteBuf frame) {
         int correlation = MessageReader.readInt(frame.duplicate());
         if (correlation != correlationId) {
-            throw new MalformedMessageException("an answer to request " + correlation + " came where one to "
-                    + correlationId + " (" + this + ") is due");
+            throw new MalformedMessageException(
+                    "a response has correlation id " + correlation + ", expected " + correlationId + " (" + this + ")");
         }
         Headers.readResponseHeader(frame, api, version);
         ApiMessage read = ElementLimit.within(RESPONSE_ELEMENTS_MAX, () -> api.readResponse(frame, version));

@@ -9,10 +9,7 @@ public final class PeerUnreachableException extends RuntimeException {
 
     private final boolean refused;
 
-    /**
-     * @param message one sentence
-     * @param refused see {@link #refused()}
-     */
+    /** @param refused see {@link #refused()} */
     public PeerUnreachableException(String message, boolean refused, @Nullable Throwable cause) {
         super(message, cause);
         this.refused = refused;

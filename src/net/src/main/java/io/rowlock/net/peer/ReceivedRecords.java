@@ -17,14 +17,14 @@ public final class ReceivedRecords {
      * Retains each slice of records, so that it outlives the frame. Empty slices become {@link BufferRecords#EMPTY},
      * which needs no release.
      */
-    static void retain(ApiMessage answer) {
-        if (answer instanceof FetchResponse fetch) {
+    static void retain(ApiMessage response) {
+        if (response instanceof FetchResponse fetch) {
             fetch.responses()
                     .forEach(topic -> topic.partitions().forEach(one -> one.setRecords(retained(one.records()))));
-        } else if (answer instanceof ShareFetchResponse fetch) {
+        } else if (response instanceof ShareFetchResponse fetch) {
             fetch.responses()
                     .forEach(topic -> topic.partitions().forEach(one -> one.setRecords(retained(one.records()))));
-        } else if (answer instanceof FetchSnapshotResponse fetch) {
+        } else if (response instanceof FetchSnapshotResponse fetch) {
             fetch.topics()
                     .forEach(topic -> topic.partitions()
                             .forEach(one ->
@@ -43,12 +43,12 @@ public final class ReceivedRecords {
     }
 
     /** Releases all records of a received response. */
-    public static void release(ApiMessage answer) {
-        if (answer instanceof FetchResponse fetch) {
+    public static void release(ApiMessage response) {
+        if (response instanceof FetchResponse fetch) {
             fetch.responses().forEach(topic -> topic.partitions().forEach(one -> release(one.records())));
-        } else if (answer instanceof ShareFetchResponse fetch) {
+        } else if (response instanceof ShareFetchResponse fetch) {
             fetch.responses().forEach(topic -> topic.partitions().forEach(one -> release(one.records())));
-        } else if (answer instanceof FetchSnapshotResponse fetch) {
+        } else if (response instanceof FetchSnapshotResponse fetch) {
             fetch.topics().forEach(topic -> topic.partitions().forEach(one -> release(one.unalignedRecords())));
         }
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * covers a wrong correlation id and an oversized, malformed or unsolicited frame. Confined to its event loop, except
  * for the methods of {@link PeerConnection}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the channel tells by its events how writes and closing went
+@SuppressWarnings("FutureReturnValueIgnored") // channel events report the outcome of writes and closes
 final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements PeerConnection {
     private static final System.Logger LOG = System.getLogger(TcpPeerConnection.class.getName());
 
@@ -63,40 +63,40 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
 
     @Override
     public CompletionStage<ApiMessage> send(ApiKey api, short version, ApiMessage request, Duration limit) {
-        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
         try {
-            channel.eventLoop().execute(() -> start(api, version, request, limit, answer));
+            channel.eventLoop().execute(() -> start(api, version, request, limit, response));
         } catch (RejectedExecutionException loopIsGone) {
-            answer.completeExceptionally(unreachable("the connection to " + peer + " ended with its event loop"));
+            response.completeExceptionally(unreachable("the connection to " + peer + " ended with its event loop"));
         }
-        return answer;
+        return response;
     }
 
     private void start(
-            ApiKey api, short version, ApiMessage request, Duration limit, CompletableFuture<ApiMessage> answer) {
+            ApiKey api, short version, ApiMessage request, Duration limit, CompletableFuture<ApiMessage> response) {
         ChannelHandlerContext ctx = context;
         // A closed channel is unwritable before its close event arrives. That must not look like backpressure.
         if (inactive || reason != null || ctx == null || !channel.isActive()) {
-            answer.completeExceptionally(reason());
+            response.completeExceptionally(reason());
             return;
         }
         if (inFlight.size() >= shared.limits().inFlightRequestsMax() || !channel.isWritable()) {
-            answer.completeExceptionally(new RejectedExecutionException(
-                    peer + " has " + inFlight.size() + " requests to answer: no more are sent until it does"));
+            response.completeExceptionally(new RejectedExecutionException(
+                    peer + " has " + inFlight.size() + " requests in flight: no more are sent until it responds"));
             return;
         }
-        InFlightRequest sent = new InFlightRequest(api, version, request, nextCorrelationId++, clientId, answer);
+        InFlightRequest sent = new InFlightRequest(api, version, request, nextCorrelationId++, clientId, response);
         try {
             FrameWriter.write(ctx, sent, shared.allocator());
         } catch (RuntimeException e) {
             // Nothing was written, so the connection remains usable.
-            answer.completeExceptionally(e);
+            response.completeExceptionally(e);
             return;
         }
         inFlight.add(sent);
         sent.setTimeoutTimer(scheduler.schedule(
                 limit,
-                () -> closeWith(peer + " did not answer " + sent + " within " + limit.toMillis() + " ms", null)));
+                () -> closeWith(peer + " did not respond to " + sent + " within " + limit.toMillis() + " ms", null)));
         ctx.flush();
     }
 
@@ -164,12 +164,11 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
     private void readResponse(ByteBuf frame) {
         InFlightRequest first = inFlight.peek();
         if (first == null) {
-            throw new MalformedMessageException(
-                    "an answer of " + frame.readableBytes() + " bytes that nobody asked for");
+            throw new MalformedMessageException("an unsolicited response of " + frame.readableBytes() + " bytes");
         }
-        ApiMessage answer = first.read(frame);
+        ApiMessage response = first.read(frame);
         inFlight.poll();
-        first.succeed(answer);
+        first.succeed(response);
     }
 
     @Override

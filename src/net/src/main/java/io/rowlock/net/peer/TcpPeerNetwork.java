@@ -45,14 +45,14 @@ public final class TcpPeerNetwork implements PeerNetwork {
      * replication.
      *
      * @param clock for rate-limiting log lines
-     * @param answerBytesMax the largest accepted response
+     * @param responseBytesMax the largest accepted response
      * @param clientId the client id in requests
      */
-    public TcpPeerNetwork(Vertx vertx, Clock clock, int answerBytesMax, String clientId) {
+    public TcpPeerNetwork(Vertx vertx, Clock clock, int responseBytesMax, String clientId) {
         this(
                 vertx,
                 new ConnectionResources(
-                        ConnectionLimits.defaults().withFrameBytesMax(answerBytesMax),
+                        ConnectionLimits.defaults().withFrameBytesMax(responseBytesMax),
                         new MemoryBudget(RESPONSE_BUDGET_BYTES),
                         Buffers.pool(1),
                         new BoundedLog(

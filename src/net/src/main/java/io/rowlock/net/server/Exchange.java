@@ -65,19 +65,19 @@ public final class Exchange {
     }
 
     /** Sends the response after those of all earlier requests on the connection. Always takes ownership of it. */
-    public void respond(Response answer) {
+    public void respond(Response reply) {
         if (!ENDED.compareAndSet(this, 0, 1)) {
-            answer.release();
-            throw new IllegalStateException("the request was answered before");
+            reply.release();
+            throw new IllegalStateException("the request is already completed");
         }
-        response = answer;
+        response = reply;
         end();
     }
 
     /** Completes a request for which the protocol has no response. */
     public void completeWithoutResponse() {
         if (!ENDED.compareAndSet(this, 0, 1)) {
-            throw new IllegalStateException("the request was answered before");
+            throw new IllegalStateException("the request is already completed");
         }
         end();
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Reading pauses at any limit: requests or bytes in flight, unsent responses, or the node's memory budget. Confined
  * to its event loop, except for the methods marked as thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the channel tells by its events how writes and closing went
+@SuppressWarnings("FutureReturnValueIgnored") // channel events report the outcome of writes and closes
 public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private static final System.Logger LOG = System.getLogger(ServerConnection.class.getName());
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class HostNameResolverTest {
 
     private final DefaultEventExecutor loop = new DefaultEventExecutor();
-    /** What workers would do, when they get to it. */
+    /** The tasks queued for worker threads. */
     private final List<Runnable> lookups = new ArrayList<>();
 
     private final AddressResolver<InetSocketAddress> names = new HostNameResolver(lookups::add, name -> {
@@ -39,7 +39,7 @@ class HostNameResolverTest {
     }
 
     @Test
-    void aLookupHoldsUpNobody() throws Exception {
+    void aLookupDoesNotBlockTheEventLoop() throws Exception {
         Future<InetSocketAddress> found = resolve("rowlock-2");
         loop.submit(() -> {}).get();
         assertThat(found.isDone()).isFalse();
@@ -49,7 +49,7 @@ class HostNameResolverTest {
     }
 
     @Test
-    void whoHasNoAddressIsUnknown() {
+    void anUnknownHostFailsTheLookup() {
         Future<InetSocketAddress> found = resolve("unknown");
         lookups.remove(0).run();
         assertThatThrownBy(found::get).hasRootCauseInstanceOf(UnknownHostException.class);

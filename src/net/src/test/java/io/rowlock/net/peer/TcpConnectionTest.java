@@ -138,7 +138,7 @@ class TcpConnectionTest {
         return connection.send(ApiKey.PRODUCE, PRODUCE_VERSION, request, LONG);
     }
 
-    /** The records in a request, as they lie in the memory that the server received it in. */
+    /** Returns a request's records, as a slice of the server's receive buffer. */
     private static ByteBuf produced(Exchange exchange) {
         ByteBuf frame = exchange.frame().duplicate();
         Headers.readRequestHeader(frame, ApiKey.PRODUCE);
@@ -147,7 +147,7 @@ class TcpConnectionTest {
         return ((BufferRecords) Objects.requireNonNull(records)).buffer();
     }
 
-    /** A request that may be answered when its handler has returned. */
+    /** A request that can get its response after the handler has returned. */
     private record Request(Exchange exchange, ApiKey api, short version, int correlationId) {
 
         Request(Exchange exchange) {
@@ -222,9 +222,9 @@ class TcpConnectionTest {
         assertThat(failure(asked)).isInstanceOf(PeerUnreachableException.class);
     }
 
-    /** As the broker does with a batch's offset; the client may have to send it again. */
+    /** The broker writes offsets into a received batch, and the client may have to send that batch again. */
     @Test
-    void whatTheServerDoesToARequestTheClientDoesNotSee() throws Exception {
+    void theClientDoesNotSeeTheServersChangesToARequest() throws Exception {
         PeerConnection connection = connect(serve(ConnectionLimits.defaults(), 10));
         for (int length : new int[] {1, 1_000, 100_000, 262_144, 3_000_000}) {
             byte[] payload = TestSupport.payload(length, length);
@@ -274,7 +274,7 @@ class TcpConnectionTest {
 
     /** The server takes one request at a time. */
     @Test
-    void whoSendsMoreThanIsTakenIsToldSoAndAllThatWasSentIsAnsweredInOrder() throws Exception {
+    void excessRequestsAreRejectedAndTheOthersCompleteInOrder() throws Exception {
         int port = serve(ConnectionLimits.defaults().withInFlight(1, 1), 10);
         ConnectionLimits limits =
                 ConnectionLimits.defaults().withInFlight(100_000, 1).withPendingWriteBytesMax(100_000);
@@ -283,7 +283,7 @@ class TcpConnectionTest {
         List<CompletionStage<ApiMessage>> sent = new ArrayList<>();
         CompletionStage<ApiMessage> last = produce(connection, records);
         Request first = requests.take();
-        // What is on its way cannot be told apart from what is not sent: until somebody says no.
+        // A request in flight looks like an unsent one until a send is rejected.
         while (!last.toCompletableFuture().isCompletedExceptionally()) {
             sent.add(last);
             assertThat(sent).as("what the other end did not take").hasSizeLessThan(2_000);
@@ -307,7 +307,7 @@ class TcpConnectionTest {
         records.release();
     }
 
-    /** Until all event loops have done what they had to. */
+    /** Waits until all event loops have run their queued tasks. */
     private static void turn(Vertx vertx) throws Exception {
         for (var loop : VertxInternals.eventLoopGroup(vertx)) {
             loop.submit(() -> {}).get();
@@ -315,7 +315,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void aServerThatStopsAnswersWhatIsInFlightAndIsGone() throws Exception {
+    void aStoppingServerCompletesRequestsInFlightAndStopsListening() throws Exception {
         int port = serve(ConnectionLimits.defaults(), 10);
         PeerConnection connection = connect(port);
         CompletionStage<ApiMessage> asked = fetch(connection);
@@ -338,7 +338,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void whatWaitsFailsWhenTheServerClosesAndItsAnswerIsDropped() throws Exception {
+    void aRequestFailsWhenTheServerClosesAndItsResponseIsDropped() throws Exception {
         PeerConnection connection = connect(serve(ConnectionLimits.defaults(), 10));
         CompletionStage<ApiMessage> asked = fetch(connection);
         Request request = requests.take();
@@ -352,7 +352,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void whoHasNoMemoryToReadIntoCloses() throws Exception {
+    void aFailedReceiveAllocationClosesTheConnection() throws Exception {
         PeerConnection connection = connect(serve(ConnectionLimits.defaults(), 10));
         serversMemoryIsSpent.set(true);
         CompletionStage<ApiMessage> asked =
@@ -363,7 +363,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void whoCannotReadWhatItHasToSendCloses(@TempDir Path directory) throws Exception {
+    void anUnreadableFileClosesTheConnection(@TempDir Path directory) throws Exception {
         PeerConnection connection = connect(serve(ConnectionLimits.defaults(), 10));
         CompletionStage<ApiMessage> asked = fetch(connection);
         Request request = requests.take();
@@ -376,9 +376,9 @@ class TcpConnectionTest {
         }
     }
 
-    /** Also in the middle of an answer that it does not take. */
+    /** Even in the middle of a response that the client does not read. */
     @Test
-    void theServerHearsOfAClientThatEndsWithoutAWord(@TempDir Path directory) throws Exception {
+    void theServerDetectsAnAbruptClientShutdown(@TempDir Path directory) throws Exception {
         PeerConnection connection = connect(serve(ConnectionLimits.defaults(), 10));
         CompletionStage<ApiMessage> asked = fetch(connection);
         Request request = requests.take();
@@ -394,7 +394,7 @@ class TcpConnectionTest {
     }
 
     @Test
-    void theClientHearsOfAServerThatEndsWithoutAWord() throws Exception {
+    void theClientDetectsAnAbruptServerShutdown() throws Exception {
         int port = serve(ConnectionLimits.defaults(), 10);
         PeerConnection connection = connect(port);
         CompletionStage<ApiMessage> asked = fetch(connection);

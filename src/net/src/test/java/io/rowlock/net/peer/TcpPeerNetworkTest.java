@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The asking end, against a server that this test plays byte by byte. */
+/** Tests the client side against a server that the test scripts byte by byte. */
 @Timeout(60)
 class TcpPeerNetworkTest {
     private static final Duration LONG = Duration.ofSeconds(30);
@@ -212,7 +212,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void manyRequestsAreAnsweredEachByItsOwnHoweverTheAnswersAreCut() throws Exception {
+    void matchesResponsesToRequestsHoweverTheyAreSplit() throws Exception {
         ConnectionLimits limits =
                 ConnectionLimits.defaults().withReceiveBytes(4096).withInFlight(300, 1);
         try (Pair pair = new Pair(limits)) {
@@ -259,24 +259,24 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void anAnswerToAnotherRequestClosesTheConnection() throws Exception {
+    void aWrongCorrelationIdClosesTheConnection() throws Exception {
         try (Pair pair = new Pair()) {
             CompletionStage<ApiMessage> first = pair.fetch(LONG);
             CompletionStage<ApiMessage> second = pair.fetch(LONG);
             pair.correlationOfNext();
             send(pair, fetchAnswer(pair.correlationOfNext(), new byte[0]));
             for (CompletionStage<ApiMessage> each : List.of(first, second, pair.fetch(LONG))) {
-                assertThat(unreachable(each)).hasMessageContaining("an answer to request 1 came where one to 0");
+                assertThat(unreachable(each)).hasMessageContaining("a response has correlation id 1, expected 0");
                 assertThat(unreachable(each).refused()).isFalse();
             }
             await(pair.asking.closed());
-            // The third request may have gone out just before: what counts is that there is an end.
+            // The third request may have been sent just before. Only the end of the stream matters.
             pair.in.readAllBytes();
         }
     }
 
     @Test
-    void anAnswerThatNobodyAskedForClosesTheConnection() throws Exception {
+    void anUnsolicitedResponseClosesTheConnection() throws Exception {
         try (Pair pair = new Pair()) {
             CompletionStage<ApiMessage> first = pair.fetch(LONG);
             byte[] frame = fetchAnswer(pair.correlationOfNext(), new byte[0]);
@@ -284,12 +284,12 @@ class TcpPeerNetworkTest {
             await(first);
             send(pair, frame);
             await(pair.asking.closed());
-            assertThat(unreachable(pair.fetch(LONG))).hasMessageContaining("nobody asked for");
+            assertThat(unreachable(pair.fetch(LONG))).hasMessageContaining("an unsolicited response");
         }
     }
 
     @Test
-    void anAnswerThatCannotBeReadClosesTheConnection() throws Exception {
+    void aMalformedResponseClosesTheConnection() throws Exception {
         byte[] good = fetchAnswer(0, TestSupport.payload(100, 1));
         for (byte[] bad : List.of(new byte[0], new byte[3], java.util.Arrays.copyOf(good, 50))) {
             try (Pair pair = new Pair()) {
@@ -303,7 +303,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void anAnswerMayBeAsLongAsTheLimitAndNotLonger() throws Exception {
+    void enforcesTheResponseSizeLimit() throws Exception {
         byte[] frame = fetchAnswer(0, TestSupport.payload(20_000, 1));
         for (int limit : List.of(frame.length + 1, frame.length)) {
             try (Pair pair = new Pair(ConnectionLimits.defaults().withFrameBytesMax(limit))) {
@@ -345,12 +345,12 @@ class TcpPeerNetworkTest {
                     });
             unreachable(sent);
             // The timeout closed the connection, not the announced length.
-            assertThat(unreachable(limited)).hasMessageContaining("did not answer Fetch v18 within 500 ms");
+            assertThat(unreachable(limited)).hasMessageContaining("did not respond to Fetch v18 within 500 ms");
         }
     }
 
     @Test
-    void anAnswerThatNeedsMoreThanTheBudgetArrivesAllTheSame() throws Exception {
+    void aResponseLargerThanTheBudgetStillArrives() throws Exception {
         budget = new MemoryBudget(10_000);
         try (Pair pair = new Pair(ConnectionLimits.defaults().withReceiveBytes(4096))) {
             for (int i = 0; i < 5; i++) {
@@ -365,7 +365,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void whoeverDoesNotAnswerInTimeLosesTheConnection() throws Exception {
+    void aRequestTimeoutClosesTheConnection() throws Exception {
         for (boolean half : List.of(false, true)) {
             try (Pair pair = new Pair()) {
                 CompletionStage<ApiMessage> patient = pair.fetch(LONG);
@@ -375,7 +375,7 @@ class TcpPeerNetworkTest {
                     pair.out.write(frame, 0, 500);
                 }
                 CompletionStage<ApiMessage> limited = pair.fetch(SHORT);
-                assertThat(unreachable(limited)).hasMessageContaining("did not answer Fetch v18 within 100 ms");
+                assertThat(unreachable(limited)).hasMessageContaining("did not respond to Fetch v18 within 100 ms");
                 unreachable(patient);
                 await(pair.asking.closed());
             }
@@ -383,12 +383,12 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void anAnswerInTimeEndsTheLimit() throws Exception {
+    void aResponseCancelsTheTimeout() throws Exception {
         try (Pair pair = new Pair()) {
             CompletionStage<ApiMessage> quick = pair.fetch(Duration.ofSeconds(10));
             send(pair, fetchAnswer(pair.correlationOfNext(), new byte[0]));
             await(quick);
-            // Its limit passes while the next one waits.
+            // Its timeout passes while the next request waits.
             CompletionStage<ApiMessage> slow = pair.fetch(LONG);
             int correlationId = pair.correlationOfNext();
             pair.serving.setSoTimeout(10_200);
@@ -399,7 +399,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void whatWaitsFailsWhenEitherEndCloses() throws Exception {
+    void requestsInFlightFailWhenEitherEndCloses() throws Exception {
         for (boolean byPeer : List.of(true, false)) {
             try (Pair pair = new Pair()) {
                 CompletionStage<ApiMessage> first = pair.fetch(LONG);
@@ -418,7 +418,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void noMoreIsAskedThanTheLimitUntilAnAnswerComes() throws Exception {
+    void rejectsRequestsAboveTheInFlightLimit() throws Exception {
         try (Pair pair = new Pair(ConnectionLimits.defaults().withInFlight(3, 1))) {
             List<CompletionStage<ApiMessage>> sent = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -436,7 +436,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void nothingMoreIsSentToAPeerThatDoesNotTakeIt() throws Exception {
+    void stopsSendingToAPeerThatDoesNotRead() throws Exception {
         String name = "n".repeat(200);
         MetadataRequest.MetadataRequestTopic topic = new MetadataRequest.MetadataRequestTopic().setName(name);
         MetadataRequest large = new MetadataRequest().setTopics(java.util.Collections.nCopies(2000, topic));
@@ -475,7 +475,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void onlyAnAddressWhereNobodyListensRefuses() throws Exception {
+    void onlyAClosedPortCountsAsRefused() throws Exception {
         int port = server.getLocalPort();
         server.close();
         PeerUnreachableException nobody =
@@ -488,7 +488,7 @@ class TcpPeerNetworkTest {
     }
 
     @Test
-    void aMachineThatIsSilentIsNotOneThatRefuses() throws Exception {
+    void aConnectTimeoutDoesNotCountAsRefused() throws Exception {
         List<Socket> before = new ArrayList<>();
         try (ServerSocket full = listen(1)) {
             InetSocketAddress address = (InetSocketAddress) full.getLocalSocketAddress();
@@ -504,7 +504,7 @@ class TcpPeerNetworkTest {
         }
     }
 
-    /** The system drops what comes for a listener whose backlog is full. */
+    /** The operating system drops connection attempts while a listener's backlog is full. */
     private static void fill(InetSocketAddress address, List<Socket> into) throws IOException {
         for (int i = 0; i < 100; i++) {
             Socket socket = new Socket();

@@ -124,7 +124,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void answersLeaveInTheOrderOfTheRequests() {
+    void responsesAreSentInRequestOrder() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults());
         for (int i = 0; i < 4; i++) {
             channel.writeInbound(received(TestSupport.frame(new byte[] {(byte) i})));
@@ -145,7 +145,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void readingPausesAtTheMostRequestsInFlightAndGoesOnBelow() {
+    void readingPausesAtTheInFlightLimitAndResumesBelowIt() {
         for (int limit : new int[] {1, 2, 3}) {
             exchanges.clear();
             EmbeddedChannel channel = connect(ConnectionLimits.defaults().withInFlight(limit, 1 << 20));
@@ -183,7 +183,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void aFrameStaysValidForItsHandlerAfterTheAnswer() {
+    void aFrameStaysValidForItsHandlerAfterTheResponse() {
         handler = exchange -> {
             exchange.completeWithoutResponse();
             requests.add(TestSupport.bytes(exchange.frame()));
@@ -194,7 +194,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void aFrameThatNobodyRetainsCountsNoLongerThanItsHandlerTakes() {
+    void anUnretainedFrameIsReclaimedWhenItsHandlerReturns() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults());
         channel.writeInbound(received(TestSupport.frame(new byte[500])));
         assertThat(budget.used()).isZero();
@@ -202,14 +202,14 @@ class ServerConnectionTest {
     }
 
     @Test
-    void readingPausesWhileAnswersAreNotTaken() {
+    void readingPausesWhileResponsesAreUnsent() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults().withPendingWriteBytesMax(1000));
         handler = exchange -> {
             exchange.respond(new Answer(new byte[997]));
             exchanges.add(exchange);
         };
         channel.writeInbound(received(two(new byte[1], new byte[1])));
-        // The embedded channel takes what is flushed: the first answer stopped the second request until then.
+        // The embedded channel accepts what is flushed. Until then, the first response held back the second request.
         assertThat(exchanges).hasSize(2);
         ByteBuf first = channel.readOutbound();
         assertThat(first.readableBytes()).isEqualTo(1001);
@@ -233,7 +233,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void anAnswerToAClosedConnectionIsReleasedOnceAndNotEncoded() {
+    void aResponseToAClosedConnectionIsReleasedOnceAndNotEncoded() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults());
         channel.writeInbound(received(two(new byte[1], new byte[1])));
         Answer waiting = new Answer(new byte[1]);
@@ -248,7 +248,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void aSecondAnswerIsRefusedAndReleased() {
+    void aSecondResponseIsRejectedAndReleased() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults());
         channel.writeInbound(received(TestSupport.frame(new byte[1])));
         exchanges.get(0).completeWithoutResponse();
@@ -259,7 +259,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void aSpentBudgetLetsOneFrameAtATimeArrive() {
+    void anExhaustedBudgetAdmitsOneFrameAtATime() {
         budget = new MemoryBudget(3000);
         ConnectionLimits limits = ConnectionLimits.defaults().withReceiveBytes(1024);
         List<EmbeddedChannel> waiting = new ArrayList<>();
@@ -300,7 +300,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void whoIsGrantedMemoryThatIsNotThereClosesAndLeavesTheOverdraftToOthers() {
+    void aFailedAllocationClosesTheConnectionAndFreesTheOverdraft() {
         budget = new MemoryBudget(100);
         assertThat(beginLongFrame(true).isOpen()).isFalse();
         assertThat(beginLongFrame(false).config().isAutoRead()).isTrue();
@@ -317,7 +317,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void anIdleConnectionIsClosedButNotOneThatWaitsForAnAnswer() {
+    void anIdleConnectionIsClosedUnlessARequestIsInFlight() {
         ConnectionLimits limits = ConnectionLimits.defaults().withIdleMax(Duration.ofSeconds(40));
         EmbeddedChannel idle = connect(limits);
         EmbeddedChannel busy = connect(limits);
@@ -360,7 +360,7 @@ class ServerConnectionTest {
     }
 
     @Test
-    void drainingAnswersWhatIsInFlightAndThenCloses() {
+    void drainCompletesRequestsInFlightAndThenCloses() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults());
         channel.writeInbound(received(TestSupport.frame(new byte[1])));
         exchanges.get(0).connection().drain();

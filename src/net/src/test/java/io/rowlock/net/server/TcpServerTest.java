@@ -186,9 +186,9 @@ class TcpServerTest {
         assertThat(small.used()).isZero();
     }
 
-    /** What is written, and waits for a follower that stands still, needs no memory any more. */
+    /** A produce request that is written and waits for a stalled follower needs no memory. */
     @Test
-    void whoeverWaitsForMemoryGetsThatOfRequestsWithoutAnAnswer() throws Exception {
+    void waitingConnectionsGetTheUnusedMemoryOfPendingRequests() throws Exception {
         handler = exchange -> {
             exchange.frame().retain();
             requests.add(exchange);
@@ -198,7 +198,7 @@ class TcpServerTest {
         budget.force(all);
         try (Socket one = connect();
                 Socket other = connect()) {
-            // The one that may exceed what there is.
+            // This request takes the overdraft.
             send(one.getOutputStream(), large);
             Exchange written = requests.take();
             send(other.getOutputStream(), large);
@@ -230,7 +230,7 @@ class TcpServerTest {
     }
 
     @Test
-    void recordsLeaveFromMemoryAndFromTheirFile(@TempDir Path directory) throws Exception {
+    void sendsRecordsFromMemoryAndFromFiles(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("records");
         byte[] inFile = TestSupport.payload(5_000_000, 3);
         byte[] inMemory = TestSupport.payload(2000, 4);
@@ -255,7 +255,7 @@ class TcpServerTest {
     }
 
     @Test
-    void aClientThatGoesAwayInTheMiddleOfAnAnswerLeavesNothingBehind(@TempDir Path directory) throws Exception {
+    void aDisconnectDuringAResponseLeaksNothing(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("records");
         Files.write(file, new byte[20_000_000]);
         Answer answer;
@@ -289,7 +289,7 @@ class TcpServerTest {
     }
 
     @Test
-    void requestsWaitWhileTheClientTakesNoAnswers() throws Exception {
+    void requestsWaitWhileTheClientReadsNoResponses() throws Exception {
         restart(ConnectionLimits.defaults().withPendingWriteBytesMax(100_000), 100);
         AtomicInteger handled = new AtomicInteger();
         byte[] large = new byte[50_000];
@@ -304,7 +304,7 @@ class TcpServerTest {
             }
             DataInputStream in = new DataInputStream(socket.getInputStream());
             assertThat(receive(in)).isEqualTo(large);
-            // What the two sockets' buffers take is the system's matter; 100 MB it is not.
+            // The size of the socket buffers depends on the system, but is far below 100 MB.
             assertThat(handled.get()).isLessThan(sent);
             for (int i = 1; i < sent; i++) {
                 assertThat(receive(in)).hasSize(large.length);
@@ -313,7 +313,7 @@ class TcpServerTest {
     }
 
     @Test
-    void aPortInUseIsSaidClearly() {
+    void reportsAPortInUse() {
         TcpServer second = server(ConnectionLimits.defaults(), port, 100);
         TcpServer foreign = new TcpServer(
                 Vertx.vertx(),
@@ -347,7 +347,7 @@ class TcpServerTest {
     }
 
     @Test
-    void theLimitIsOneForAllAddresses() throws Exception {
+    void allListenersShareTheConnectionLimit() throws Exception {
         handler = exchange -> exchange.respond(echo(exchange));
         ConnectionResources shared = TestSupport.resources(ConnectionLimits.defaults(), budget, pool);
         TcpServer one = server(shared, 0, 1);
@@ -410,7 +410,7 @@ class TcpServerTest {
     }
 
     @Test
-    void stoppingAnswersWhatIsInFlight() throws Exception {
+    void stopCompletesRequestsInFlight() throws Exception {
         try (Socket socket = connect()) {
             send(socket.getOutputStream(), new byte[] {1});
             Exchange exchange = requests.take();

@@ -105,13 +105,13 @@ final class AssignedPartition {
     }
 
     /** Returns whether {@code requested} is still the start to resolve. */
-    boolean hasPendingStart(StartOffset asked) {
-        return start == asked;
+    boolean hasPendingStart(StartOffset requested) {
+        return start == requested;
     }
 
     /** Sets the position. Does nothing if a seek has replaced {@code requested} in the meantime. */
-    void resolveStart(StartOffset asked, LogPosition where) {
-        if (hasPendingStart(asked)) {
+    void resolveStart(StartOffset requested, LogPosition where) {
+        if (hasPendingStart(requested)) {
             start = null;
             lookupInFlight = false;
             failures = 0;
@@ -217,11 +217,11 @@ final class AssignedPartition {
     }
 
     /** Queues a decoded chunk for delivery. */
-    void finishDecoding(FetchedRecords from, Chunk piece) {
+    void finishDecoding(FetchedRecords from, Chunk chunk) {
         failures = 0;
         decoding = null;
-        ready.addAll(piece.records());
-        next = piece.next();
+        ready.addAll(chunk.records());
+        next = chunk.next();
         if (from.bytes() == 0) {
             fetched.remove();
         }

@@ -48,20 +48,20 @@ public final class AssignmentReconciler {
     private CompletionStage<Void> last = CompletableFuture.completedFuture(null);
 
     /**
-     * @param limit the timeout of each callback
+     * @param timeout the timeout of each callback
      * @param wake runs when new partitions can be read
      */
     AssignmentReconciler(
             ConsumerAssignment assignment,
             RecordQueue queue,
             Listener listener,
-            Duration limit,
+            Duration timeout,
             ClientLoop loop,
             Runnable wake) {
         this.assignment = assignment;
         this.queue = queue;
         this.listener = listener;
-        this.timeout = limit;
+        this.timeout = timeout;
         this.loop = loop;
         this.wake = wake;
     }
@@ -152,20 +152,20 @@ public final class AssignmentReconciler {
             if (done.complete(null)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "The application did not finish with partitions that were {0} within {1}: {2}",
+                        "The rebalance listener for {0} partitions did not finish within {1}: {2}",
                         what,
                         timeout,
                         partitions);
             }
         });
-        CompletionStage<Void> telling =
+        CompletionStage<Void> running =
                 Uni.createFrom().deferred(() -> callback.apply(partitions)).subscribeAsCompletionStage();
-        ClientLoop.whenDone(loop.onLoop(telling), (nothing, failure) -> {
+        ClientLoop.whenDone(loop.onLoop(running), (nothing, failure) -> {
             timer.cancel();
             if (failure != null) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "The application failed over partitions that were " + what + ": " + partitions,
+                        "The rebalance listener for " + what + " partitions failed: " + partitions,
                         failure);
             }
             done.complete(null);

@@ -30,10 +30,10 @@ final class CommittedOffsetFetcher {
     private final ClientConfig config;
     private final ConnectionTag tag;
 
-    CommittedOffsetFetcher(CoordinatorClient coordinator, ClientConfig config, ConnectionTag lane) {
+    CommittedOffsetFetcher(CoordinatorClient coordinator, ClientConfig config, ConnectionTag tag) {
         this.coordinator = coordinator;
         this.config = config;
-        this.tag = lane;
+        this.tag = tag;
     }
 
     /** Makes one attempt. Partitions without a committed offset are left out of the result. */
@@ -55,9 +55,9 @@ final class CommittedOffsetFetcher {
                 .thenApply(this::offsets);
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> offsets(OffsetFetchResponse answer) {
+    private Map<TopicPartition, OffsetAndMetadata> offsets(OffsetFetchResponse response) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        for (OffsetFetchResponseGroup group : answer.groups()) {
+        for (OffsetFetchResponseGroup group : response.groups()) {
             check(group.errorCode());
             for (OffsetFetchResponseTopics topic : group.topics()) {
                 for (OffsetFetchResponsePartitions partition : topic.partitions()) {

@@ -70,15 +70,15 @@ public final class ConsumerLoop {
                 config.autoOffsetReset(), client, cluster, loop, assignment, queue::add, this::wake, this::fail);
         this.fetcher = new Fetcher(config, client, cluster, loop, assignment, responses, this::wake);
         GroupConfig group = config.group();
-        AssignmentReconciler handover =
+        AssignmentReconciler reconciler =
                 new AssignmentReconciler(assignment, queue, listener, listenerTimeout(config), loop, this::wake);
         CoordinatorClient coordinator = group == null ? null : new CoordinatorClient(group.id(), client, cluster);
         if (subscription instanceof Subscription.Partitions fixed) {
-            this.membership = new ManualAssignment(fixed.starts(), cluster, handover);
+            this.membership = new ManualAssignment(fixed.starts(), cluster, reconciler);
         } else if (group != null && coordinator != null) {
             GroupRequests requests = new GroupRequests(group, coordinator, client, groupTag, joinTag);
             this.membership = new ClassicMembership(
-                    group, subscription, requests, assignment, handover, client, cluster, loop, this::fail);
+                    group, subscription, requests, assignment, reconciler, client, cluster, loop, this::fail);
         } else {
             throw new IllegalArgumentException("a consumer that subscribes to topics needs a group");
         }
@@ -119,8 +119,8 @@ public final class ConsumerLoop {
     }
 
     /** Starts an operation on the event loop, where it also completes. Thread-safe. */
-    public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> question) {
-        return CompletableFuture.supplyAsync(question, loop.loop()).thenCompose(answer -> answer);
+    public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> operation) {
+        return CompletableFuture.supplyAsync(operation, loop.loop()).thenCompose(response -> response);
     }
 
     /** Thread-safe. */

@@ -45,17 +45,17 @@ public final class CoordinatorClient {
 
     /** Makes one attempt. See {@link BrokerConnection#send}. */
     public <R extends ApiMessage> CompletionStage<R> send(
-            ClientApi api, ApiMessage request, Class<R> type, Duration limit, ConnectionTag lane) {
+            ClientApi api, ApiMessage request, Class<R> type, Duration limit, ConnectionTag tag) {
         CompletionStage<BrokerAddress> found = address;
         if (found == null) {
             found = findCoordinator();
             address = found;
         }
-        CompletionStage<BrokerAddress> asked = found;
-        return found.thenCompose(where -> cluster.connection(where, lane).send(api, request, type, limit))
-                .whenComplete((answer, failure) -> {
+        CompletionStage<BrokerAddress> used = found;
+        return found.thenCompose(where -> cluster.connection(where, tag).send(api, request, type, limit))
+                .whenComplete((response, failure) -> {
                     // After any failure, the next request looks up the coordinator again.
-                    if (failure != null && address == asked) {
+                    if (failure != null && address == used) {
                         markCoordinatorUnknown();
                     }
                 });
@@ -78,11 +78,11 @@ public final class CoordinatorClient {
                 .thenApply(this::address);
     }
 
-    private BrokerAddress address(FindCoordinatorResponse answer) {
-        if (answer.coordinators().isEmpty()) {
+    private BrokerAddress address(FindCoordinatorResponse response) {
+        if (response.coordinators().isEmpty()) {
             throw new RetriableClientException("no broker knows the coordinator of group " + groupId, null);
         }
-        Coordinator coordinator = answer.coordinators().get(0);
+        Coordinator coordinator = response.coordinators().get(0);
         ErrorCode error = ErrorCode.forCode(coordinator.errorCode());
         if (error != ErrorCode.NONE) {
             throw toException(error);

@@ -46,9 +46,9 @@ final class FetchResponseHandler {
     private final Consumer<ClientException> onFatalError;
 
     /**
-     * @param received receives partitions that have new records
+     * @param onRecords receives partitions that have new records
      * @param wake runs when a retry is due
-     * @param end receives errors that a retry cannot fix
+     * @param onFatalError receives errors that a retry cannot fix
      */
     FetchResponseHandler(
             OffsetReset reset,
@@ -56,17 +56,17 @@ final class FetchResponseHandler {
             ClientMetadata cluster,
             ClientLoop loop,
             ConsumerAssignment assignment,
-            Consumer<AssignedPartition> received,
+            Consumer<AssignedPartition> onRecords,
             Runnable wake,
-            Consumer<ClientException> end) {
+            Consumer<ClientException> onFatalError) {
         this.reset = reset;
         this.cluster = cluster;
         this.loop = loop;
         this.assignment = assignment;
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
-        this.onRecords = received;
+        this.onRecords = onRecords;
         this.wake = wake;
-        this.onFatalError = end;
+        this.onFatalError = onFatalError;
     }
 
     /**
@@ -96,7 +96,7 @@ final class FetchResponseHandler {
                                 .corruptRecord(
                                         partition.id(),
                                         partition.fetchPosition().offset(),
-                                        "the broker finds its log corrupt"));
+                                        "the broker reports a corrupt log"));
             default -> {
                 if (error.isRetriable() || error == ErrorCode.UNKNOWN_SERVER_ERROR) {
                     retry(partition, applyLeaderHint(partition, data, endpoints));
@@ -143,20 +143,20 @@ final class FetchResponseHandler {
     }
 
     /** Handles a new leader that lacks records which this consumer has read (KIP-320). */
-    private void handleTruncation(AssignedPartition partition, EpochEndOffset parting) {
-        long offset = Math.min(parting.endOffset(), partition.position());
-        String what = "from offset " + offset + " on, the log does not hold what was read of it: it was truncated";
+    private void handleTruncation(AssignedPartition partition, EpochEndOffset diverging) {
+        long offset = Math.min(diverging.endOffset(), partition.position());
+        String what = "the log was truncated, and diverges at offset " + offset;
         if (reset == OffsetReset.NONE) {
             onFatalError.accept(ApiAccess.get().noOffset(Set.of(partition.id()), what));
             return;
         }
         LOG.log(System.Logger.Level.WARNING, "Reading {0} again: {1}", partition, what);
-        partition.moveTo(new LogPosition(offset, parting.epoch()));
+        partition.moveTo(new LogPosition(offset, diverging.epoch()));
     }
 
     private void handleOutOfRange(AssignedPartition partition) {
         if (partition.position() == partition.fetchPosition().offset()) {
-            resetOffset(partition, "offset " + partition.position() + " is not in the log");
+            resetOffset(partition, "offset " + partition.position() + " is out of range");
         } else {
             // Deliver the buffered records first.
             retry(partition, false);
@@ -193,7 +193,7 @@ final class FetchResponseHandler {
      * the leader's response triggers this: another broker may still describe the old topic.
      */
     private void handleRecreatedTopic(AssignedPartition partition) {
-        String what = "its topic was made anew";
+        String what = "the topic was deleted and re-created";
         if (reset == OffsetReset.NONE) {
             onFatalError.accept(ApiAccess.get().noOffset(Set.of(partition.id()), what));
             return;

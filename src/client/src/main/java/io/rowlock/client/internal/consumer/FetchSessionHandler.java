@@ -61,9 +61,9 @@ final class FetchSessionHandler {
             return gone;
         });
         Map<UUID, FetchTopic> named = new LinkedHashMap<>();
-        wanted.forEach((partition, asked) -> {
-            if (!asked.equals(sessionPartitions.put(partition, asked))) {
-                addToRequest(partition, asked, named);
+        wanted.forEach((partition, requested) -> {
+            if (!requested.equals(sessionPartitions.put(partition, requested))) {
+                addToRequest(partition, requested, named);
             }
         });
         return new FetchRequest()
@@ -73,16 +73,17 @@ final class FetchSessionHandler {
                 .setForgottenTopicsData(List.copyOf(forgotten.values()));
     }
 
-    private void addToRequest(TopicPartition partition, RequestedPartition asked, Map<UUID, FetchTopic> named) {
-        names.put(asked.topicId(), partition.topic());
+    private void addToRequest(TopicPartition partition, RequestedPartition requested, Map<UUID, FetchTopic> named) {
+        names.put(requested.topicId(), partition.topic());
         named.computeIfAbsent(
-                        asked.topicId(), id -> new FetchTopic().setTopicId(id).setPartitions(new ArrayList<>()))
+                        requested.topicId(),
+                        id -> new FetchTopic().setTopicId(id).setPartitions(new ArrayList<>()))
                 .partitions()
                 .add(new FetchPartition()
                         .setPartition(partition.partition())
-                        .setCurrentLeaderEpoch(asked.leaderEpoch())
-                        .setFetchOffset(asked.from().offset())
-                        .setLastFetchedEpoch(asked.from().lastEpoch())
+                        .setCurrentLeaderEpoch(requested.leaderEpoch())
+                        .setFetchOffset(requested.from().offset())
+                        .setLastFetchedEpoch(requested.from().lastEpoch())
                         .setPartitionMaxBytes(partitionMaxBytes));
     }
 
@@ -95,16 +96,16 @@ final class FetchSessionHandler {
     }
 
     /** Advances the session. After any error, the next request starts a new session. */
-    void handleResponse(FetchResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    void handleResponse(FetchResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             reset();
             id = error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND ? 0 : id;
         } else if (epoch == INITIAL_EPOCH) {
-            id = answer.sessionId();
+            id = response.sessionId();
             // A broker with a full session cache returns id 0, and needs a full request every time.
             epoch = id == 0 ? INITIAL_EPOCH : 1;
-        } else if (answer.sessionId() != id) {
+        } else if (response.sessionId() != id) {
             reset();
         } else {
             epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;

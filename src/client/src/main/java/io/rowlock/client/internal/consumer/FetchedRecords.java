@@ -129,7 +129,7 @@ final class FetchedRecords {
     /** Returns the total size of the decoded keys and values. */
     private int read(RecordBatch batch, List<IncomingRecord> into) {
         if (!batch.hasValidCrc()) {
-            throw ApiAccess.get().corruptRecord(partition, next.offset(), "the checksum is not that of the records");
+            throw ApiAccess.get().corruptRecord(partition, next.offset(), "a batch has an invalid checksum");
         }
         if (aborted.shouldSkip(batch)) {
             return 0;

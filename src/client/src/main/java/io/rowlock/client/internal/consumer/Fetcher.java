@@ -74,7 +74,7 @@ final class Fetcher {
             ClientMetadata cluster,
             ClientLoop loop,
             ConsumerAssignment assignment,
-            FetchResponseHandler outcomes,
+            FetchResponseHandler responses,
             Runnable wake) {
         this.config = config.fetch();
         this.isolation = config.isolationLevel();
@@ -82,7 +82,7 @@ final class Fetcher {
         this.cluster = cluster;
         this.loop = loop;
         this.assignment = assignment;
-        this.responses = outcomes;
+        this.responses = responses;
         this.wake = wake;
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
     }
@@ -116,10 +116,10 @@ final class Fetcher {
 
     private void fetch(int node, List<AssignedPartition> partitions, int bytesMax) {
         long now = loop.now();
-        LeaderState target = targets.computeIfAbsent(
+        LeaderState state = targets.computeIfAbsent(
                 node, id -> new LeaderState(new FetchSessionHandler(config.partitionMaxBytes()), now));
         int enough = config.partitionMaxBytes() / 2;
-        if (!target.canFetch(now) || partitions.stream().anyMatch(each -> each.fetchedBytes() > enough)) {
+        if (!state.canFetch(now) || partitions.stream().anyMatch(each -> each.fetchedBytes() > enough)) {
             return;
         }
         Map<TopicPartition, RequestedPartition> wanted = new LinkedHashMap<>();
@@ -132,66 +132,66 @@ final class Fetcher {
         }
         BrokerConnection broker = cluster.node(node, tag);
         if (!wanted.isEmpty() && broker != null) {
-            FetchRequest request = target.session
+            FetchRequest request = state.session
                     .buildRequest(wanted)
                     .setMaxWaitMs((int) config.maxWait().toMillis())
                     .setMinBytes(config.minBytes())
                     .setMaxBytes(bytesMax)
                     .setIsolationLevel(OffsetLookup.isolationCode(isolation));
-            target.requestInFlight = true;
+            state.requestInFlight = true;
             Duration limit = client.requestTimeout().plus(config.maxWait());
             ClientLoop.whenDone(
                     broker.send(ClientApi.FETCH, request, FetchResponse.class, limit),
-                    (answer, failure) -> handleResponse(target, answer, failure));
+                    (response, failure) -> handleResponse(state, response, failure));
         }
     }
 
-    private void handleResponse(LeaderState target, @Nullable FetchResponse answer, @Nullable Throwable failure) {
-        target.requestInFlight = false;
-        if (answer == null) {
-            target.session.reset();
+    private void handleResponse(LeaderState state, @Nullable FetchResponse response, @Nullable Throwable failure) {
+        state.requestInFlight = false;
+        if (response == null) {
+            state.session.reset();
             cluster.refresh();
-            backOff(target, ++target.failures);
-            if (failure instanceof ClientException refusal) {
-                responses.fail(refusal);
+            backOff(state, ++state.failures);
+            if (failure instanceof ClientException rejection) {
+                responses.fail(rejection);
             }
         } else {
-            boolean refused = answer.errorCode() != ErrorCode.NONE.code();
-            target.session.handleResponse(answer);
+            boolean failed = response.errorCode() != ErrorCode.NONE.code();
+            state.session.handleResponse(response);
             try {
-                answer.responses().forEach(topic -> handleResponse(target.session, topic, answer));
+                response.responses().forEach(topic -> handleResponse(state.session, topic, response));
             } finally {
-                ReceivedRecords.release(answer);
+                ReceivedRecords.release(response);
             }
             // A session that the broker has evicted is re-created without backoff.
-            target.failures = refused ? target.failures + 1 : 0;
-            backOff(target, Math.max(0, target.failures - 1));
-            delay(target, Duration.ofMillis(answer.throttleTimeMs()));
+            state.failures = failed ? state.failures + 1 : 0;
+            backOff(state, Math.max(0, state.failures - 1));
+            delay(state, Duration.ofMillis(response.throttleTimeMs()));
         }
         wake.run();
     }
 
-    private void handleResponse(FetchSessionHandler session, FetchableTopicResponse topic, FetchResponse answer) {
+    private void handleResponse(FetchSessionHandler session, FetchableTopicResponse topic, FetchResponse response) {
         String name = session.topicName(topic.topicId());
         for (PartitionData data : topic.partitions()) {
             TopicPartition id = new TopicPartition(String.valueOf(name), data.partitionIndex());
             AssignedPartition partition = assignment.get(id);
-            RequestedPartition asked = session.lastRequested(id);
+            RequestedPartition requested = session.lastRequested(id);
             // Ignore data that was requested before a seek.
-            if (partition != null && asked != null && asked.from().equals(partition.fetchPosition())) {
-                responses.handlePartition(partition, asked.topicId(), data, answer.nodeEndpoints());
+            if (partition != null && requested != null && requested.from().equals(partition.fetchPosition())) {
+                responses.handlePartition(partition, requested.topicId(), data, response.nodeEndpoints());
             }
         }
     }
 
-    private void backOff(LeaderState target, int failures) {
-        delay(target, backoff.pause(failures, loop.random()));
+    private void backOff(LeaderState state, int failures) {
+        delay(state, backoff.pause(failures, loop.random()));
     }
 
-    private void delay(LeaderState target, Duration pause) {
+    private void delay(LeaderState state, Duration pause) {
         long until = loop.now() + pause.toNanos();
-        if (until - target.notBeforeNanos > 0) {
-            target.notBeforeNanos = until;
+        if (until - state.notBeforeNanos > 0) {
+            state.notBeforeNanos = until;
             if (!pause.isZero()) {
                 loop.schedule(pause, wake);
             }

@@ -38,7 +38,11 @@ record GroupOffsets(
         CompletableFuture<Void> kept = new CompletableFuture<>();
         ClientLoop.whenDone(commit(Map.of(partition, OffsetAndMetadata.of(where.offset()))), (nothing, failure) -> {
             if (failure != null) {
-                LOG.log(System.Logger.Level.WARNING, "The start of {0} is not committed: {1}", partition, failure);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Failed to commit the reset offset of {0}: {1}",
+                        partition,
+                        failure);
             }
             kept.complete(null);
         });

@@ -65,34 +65,34 @@ final class OffsetCommitter {
     private final Set<Commit> waiting = new LinkedHashSet<>();
     private boolean requestInFlight;
     private int failures;
-    private String lastReason = "no answer has come yet";
+    private String lastReason = "no response yet";
 
-    /** @param limit the timeout of a commit, including retries */
+    /** @param timeout the timeout of a commit, including retries */
     OffsetCommitter(
             CoordinatorClient coordinator,
             ConsumerMembership membership,
             ConsumerAssignment assignment,
             ClientConfig client,
-            Duration limit,
+            Duration timeout,
             ClientLoop loop,
-            ConnectionTag lane) {
+            ConnectionTag tag) {
         this.coordinator = coordinator;
         this.membership = membership;
         this.assignment = assignment;
         this.client = client;
-        this.timeout = limit;
+        this.timeout = timeout;
         this.loop = loop;
-        this.tag = lane;
+        this.tag = tag;
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
     }
 
     /** Completes when the coordinator has stored the offsets. */
     CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        Set<TopicPartition> foreign = offsets.keySet().stream()
+        Set<TopicPartition> unassigned = offsets.keySet().stream()
                 .filter(id -> assignment.get(id) == null)
                 .collect(toUnmodifiableSet());
-        if (!foreign.isEmpty()) {
-            return CompletableFuture.failedFuture(ApiAccess.get().notAssigned(foreign));
+        if (!unassigned.isEmpty()) {
+            return CompletableFuture.failedFuture(ApiAccess.get().notAssigned(unassigned));
         }
         Commit commit = new Commit(offsets, assignment.get(offsets.keySet()));
         if (offsets.isEmpty()) {
@@ -131,20 +131,20 @@ final class OffsetCommitter {
             requestInFlight = false;
             return;
         }
-        List<Commit> asked = List.copyOf(waiting);
+        List<Commit> sent = List.copyOf(waiting);
         Identity identity = membership.identity();
         ClientLoop.whenDone(
                 coordinator.send(
                         ClientApi.OFFSET_COMMIT,
-                        request(asked, identity),
+                        request(sent, identity),
                         OffsetCommitResponse.class,
                         client.requestTimeout(),
                         tag),
-                (answer, failure) -> {
-                    if (answer != null) {
-                        handleResponse(asked, answer, identity);
-                    } else if (failure instanceof ClientException refusal) {
-                        asked.forEach(commit -> complete(commit, refusal));
+                (response, failure) -> {
+                    if (response != null) {
+                        handleResponse(sent, response, identity);
+                    } else if (failure instanceof ClientException rejection) {
+                        sent.forEach(commit -> complete(commit, rejection));
                         sendNext();
                     } else {
                         retry(String.valueOf(failure));
@@ -188,9 +188,9 @@ final class OffsetCommitter {
                 .setTopics(List.copyOf(topics.values()));
     }
 
-    private void handleResponse(List<Commit> asked, OffsetCommitResponse answer, Identity identity) {
+    private void handleResponse(List<Commit> sent, OffsetCommitResponse response, Identity identity) {
         Map<TopicPartition, ErrorCode> errors = new HashMap<>();
-        for (OffsetCommitResponseTopic topic : answer.topics()) {
+        for (OffsetCommitResponseTopic topic : response.topics()) {
             for (OffsetCommitResponsePartition partition : topic.partitions()) {
                 if (partition.errorCode() != ErrorCode.NONE.code()) {
                     errors.put(
@@ -199,20 +199,20 @@ final class OffsetCommitter {
                 }
             }
         }
-        RetriableClientException passing = null;
-        for (Commit commit : asked) {
+        RetriableClientException retriable = null;
+        for (Commit commit : sent) {
             RuntimeException failure = failure(commit, errors, identity);
             if (failure instanceof RetriableClientException unavailable) {
-                passing = unavailable;
+                retriable = unavailable;
             } else {
                 complete(commit, failure);
             }
         }
-        if (passing == null) {
+        if (retriable == null) {
             failures = 0;
             sendNext();
         } else {
-            retry(String.valueOf(passing.getMessage()));
+            retry(String.valueOf(retriable.getMessage()));
         }
     }
 
@@ -222,10 +222,10 @@ final class OffsetCommitter {
         for (TopicPartition id : commit.offsets.keySet()) {
             ErrorCode error = errors.get(id);
             if (error != null) {
-                boolean stranger = error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION;
-                return stranger && membership.onIdentityRejected(identity, error)
+                boolean isUnknownMember = error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION;
+                return isUnknownMember && membership.onIdentityRejected(identity, error)
                         ? new RetriableClientException(
-                                "the group does not take this consumer for a member: " + error, null)
+                                "this consumer is not a member of the current generation: " + error, null)
                         : coordinator.toException(error);
             }
         }

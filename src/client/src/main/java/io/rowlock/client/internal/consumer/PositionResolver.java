@@ -32,25 +32,25 @@ final class PositionResolver {
     /**
      * @param group null if the consumer has no group
      * @param wake runs when positions are resolved, or a retry is due
-     * @param end receives errors that a retry cannot fix
+     * @param onFatalError receives errors that a retry cannot fix
      */
     PositionResolver(
             ConsumerAssignment assignment,
             OffsetLookup lookup,
             @Nullable GroupOffsets group,
-            FetchResponseHandler outcomes,
+            FetchResponseHandler responses,
             ClientConfig client,
             ClientLoop loop,
             Runnable wake,
-            Consumer<ClientException> end) {
+            Consumer<ClientException> onFatalError) {
         this.assignment = assignment;
         this.lookup = lookup;
         this.group = group;
-        this.responses = outcomes;
+        this.responses = responses;
         this.loop = loop;
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
         this.wake = wake;
-        this.onFatalError = end;
+        this.onFatalError = onFatalError;
     }
 
     /** Starts a lookup for each partition that has neither a position nor a lookup in flight. */
@@ -98,7 +98,7 @@ final class PositionResolver {
 
     private void resolveCommitted(Map<AssignedPartition, StartOffset> starts) {
         if (group == null) {
-            starts.keySet().forEach(partition -> responses.resetOffset(partition, "there is no group that commits"));
+            starts.keySet().forEach(partition -> responses.resetOffset(partition, "the consumer has no group"));
             return;
         }
         awaitLookup(
@@ -110,7 +110,7 @@ final class PositionResolver {
                 (partition, start, offsets) -> {
                     OffsetAndMetadata committed = offsets.get(partition.id());
                     if (committed == null) {
-                        responses.resetOffset(partition, "the group has committed none");
+                        responses.resetOffset(partition, "the group has no committed offset");
                     } else {
                         partition.resolveStart(start, new LogPosition(committed.offset(), committed.leaderEpoch()));
                     }
@@ -119,23 +119,23 @@ final class PositionResolver {
 
     /** Handles a lookup's result for one partition. */
     private interface LookupHandler<T> {
-        void accept(AssignedPartition partition, StartOffset start, Map<TopicPartition, T> answer);
+        void accept(AssignedPartition partition, StartOffset start, Map<TopicPartition, T> response);
     }
 
     private <T> void awaitLookup(
             Map<AssignedPartition, StartOffset> starts,
-            CompletionStage<Map<TopicPartition, T>> looking,
+            CompletionStage<Map<TopicPartition, T>> lookup,
             LookupHandler<T> found) {
         starts.keySet().forEach(AssignedPartition::markLookupInFlight);
-        ClientLoop.whenDone(looking, (answer, failure) -> {
-            if (failure instanceof ClientException refusal) {
-                onFatalError.accept(refusal);
+        ClientLoop.whenDone(lookup, (response, failure) -> {
+            if (failure instanceof ClientException rejection) {
+                onFatalError.accept(rejection);
                 return;
             }
             // The application may have called seek in the meantime.
             starts.forEach((partition, start) -> {
-                if (partition.hasPendingStart(start) && answer != null) {
-                    found.accept(partition, start, answer);
+                if (partition.hasPendingStart(start) && response != null) {
+                    found.accept(partition, start, response);
                 } else if (partition.hasPendingStart(start)) {
                     retry(partition);
                 }

@@ -28,12 +28,12 @@ public final class RecordQueue {
 
     /**
      * @param wake runs when records become available after an empty poll
-     * @param unreadable receives partitions whose records cannot be decoded, with the cause
+     * @param onUnreadable receives partitions whose records cannot be decoded, with the cause
      */
-    RecordQueue(ClientLoop loop, Runnable wake, BiConsumer<AssignedPartition, ClientException> unreadable) {
+    RecordQueue(ClientLoop loop, Runnable wake, BiConsumer<AssignedPartition, ClientException> onUnreadable) {
         this.loop = loop;
         this.wake = wake;
-        this.onUnreadable = unreadable;
+        this.onUnreadable = onUnreadable;
     }
 
     /** Adds a partition that may have records. */
@@ -89,9 +89,9 @@ public final class RecordQueue {
             return;
         }
         if (fetched.isCompressed()) {
-            ClientLoop.whenDone(loop.runOnWorker(fetched::read), (piece, failure) -> {
+            ClientLoop.whenDone(loop.runOnWorker(fetched::read), (chunk, failure) -> {
                 if (partition.isDecoding(fetched)) {
-                    accept(partition, fetched, piece, failure);
+                    accept(partition, fetched, chunk, failure);
                     wake.run();
                 }
             });
@@ -105,9 +105,9 @@ public final class RecordQueue {
     }
 
     private void accept(
-            AssignedPartition partition, FetchedRecords from, @Nullable Chunk piece, @Nullable Throwable failure) {
-        if (piece != null) {
-            partition.finishDecoding(from, piece);
+            AssignedPartition partition, FetchedRecords from, @Nullable Chunk chunk, @Nullable Throwable failure) {
+        if (chunk != null) {
+            partition.finishDecoding(from, chunk);
             add(partition);
         } else {
             onUnreadable.accept(

@@ -37,7 +37,7 @@ final class RecordSubscription<T> implements Flow.Subscription {
     @Override
     public void request(long count) {
         if (count <= 0) {
-            badRequest = new IllegalArgumentException("a subscriber asked for " + count + " records");
+            badRequest = new IllegalArgumentException("a subscriber must request at least 1 record, not " + count);
             wake.run();
         } else if (requested.getAndAccumulate(count, RecordSubscription::sum) == 0) {
             wake.run();

@@ -49,9 +49,9 @@ final class BrokerDirectory {
 
     /** Returns null if the broker is unknown. */
     @Nullable
-    BrokerConnection get(int id, ConnectionTag lane) {
+    BrokerConnection get(int id, ConnectionTag tag) {
         BrokerAddress address = known.get(id);
-        return address == null ? null : connections.get(address, lane);
+        return address == null ? null : connections.get(address, tag);
     }
 
     /** Picks a broker, preferring reachable ones. Returns the same broker until it is {@linkplain #avoid avoided}. */

@@ -158,18 +158,18 @@ public final class ClientMetadata {
         return node(id, ConnectionTag.SHARED);
     }
 
-    public @Nullable BrokerConnection node(int id, ConnectionTag lane) {
-        return brokers.get(id, lane);
+    public @Nullable BrokerConnection node(int id, ConnectionTag tag) {
+        return brokers.get(id, tag);
     }
 
     /** Returns the connection to an address from a broker's response. */
-    public BrokerConnection connection(BrokerAddress address, ConnectionTag lane) {
-        return connections.get(address, lane);
+    public BrokerConnection connection(BrokerAddress address, ConnectionTag tag) {
+        return connections.get(address, tag);
     }
 
     /** Closes the connections with this tag. */
-    public void close(ConnectionTag lane) {
-        connections.close(lane);
+    public void close(ConnectionTag tag) {
+        connections.close(tag);
     }
 
     /** See {@link BrokerDirectory#any}. */
@@ -226,20 +226,20 @@ public final class ClientMetadata {
         List<String> others = lastUsedNanos.keySet().stream()
                 .filter(name -> !toCreate.contains(name))
                 .toList();
-        CompletionStage<MetadataResponse> answering =
+        CompletionStage<MetadataResponse> responding =
                 missing.isEmpty() ? requestMetadata(broker, others, false) : requestMetadata(broker, missing, true);
         if (!missing.isEmpty() && !others.isEmpty()) {
-            answering = answering.thenCombine(requestMetadata(broker, others, false), (one, other) -> {
+            responding = responding.thenCombine(requestMetadata(broker, others, false), (one, other) -> {
                 one.topics().addAll(other.topics());
                 return one;
             });
         }
-        ClientLoop.whenDone(answering, (answer, failure) -> {
+        ClientLoop.whenDone(responding, (response, failure) -> {
             requestInFlight = false;
             if (failure != null) {
                 handleFailure(failure);
             } else {
-                update(answer);
+                update(response);
             }
             List.copyOf(listeners).forEach(Runnable::run);
         });
@@ -269,8 +269,8 @@ public final class ClientMetadata {
     }
 
     /** Rejects the whole response unless each topic's partitions are numbered from 0 without gaps. */
-    private static MetadataResponse validate(MetadataResponse answer) {
-        for (MetadataResponseTopic topic : answer.topics()) {
+    private static MetadataResponse validate(MetadataResponse response) {
+        for (MetadataResponseTopic topic : response.topics()) {
             int count = topic.partitions().size();
             long different = topic.partitions().stream()
                     .mapToInt(MetadataResponsePartition::partitionIndex)
@@ -278,27 +278,27 @@ public final class ClientMetadata {
                     .distinct()
                     .count();
             if (different != count) {
-                throw ApiAccess.get().failure("a broker describes topic " + topic.name() + " with partitions missing");
+                throw ApiAccess.get().failure("the metadata of topic " + topic.name() + " has missing partitions");
             }
         }
-        return answer;
+        return response;
     }
 
     private void handleFailure(Throwable failure) {
         lastResponseSuspect = true;
         failures++;
         lastFailure = failure;
-        LOG.log(System.Logger.Level.DEBUG, "No metadata: {0}", failure.getMessage());
+        LOG.log(System.Logger.Level.DEBUG, "Metadata request failed: {0}", failure.getMessage());
         scheduleNext(Duration.ZERO);
     }
 
-    private void update(MetadataResponse answer) {
+    private void update(MetadataResponse response) {
         lastFailure = null;
-        brokers.replaceAll(answer.brokers().stream()
+        brokers.replaceAll(response.brokers().stream()
                 .collect(toMap(MetadataResponseBroker::nodeId, ClientMetadata::address, (one, other) -> other)));
         errors.clear();
         boolean complete = true;
-        for (MetadataResponseTopic topic : answer.topics()) {
+        for (MetadataResponseTopic topic : response.topics()) {
             complete &= update(topic);
         }
         // Another broker may have more recent metadata.
@@ -312,9 +312,9 @@ public final class ClientMetadata {
     }
 
     /** Returns whether the topic's metadata is complete, so that it needs no retry. */
-    private boolean update(MetadataResponseTopic answer) {
-        String name = String.valueOf(answer.name());
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private boolean update(MetadataResponseTopic response) {
+        String name = String.valueOf(response.name());
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             errors.put(name, error);
             if (error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
@@ -322,13 +322,13 @@ public final class ClientMetadata {
             }
             return !error.isRetriable();
         }
-        Leader[] leaders = new Leader[answer.partitions().size()];
-        for (MetadataResponsePartition partition : answer.partitions()) {
+        Leader[] leaders = new Leader[response.partitions().size()];
+        for (MetadataResponsePartition partition : response.partitions()) {
             leaders[partition.partitionIndex()] = new Leader(partition.leaderId(), partition.leaderEpoch());
         }
-        TopicLeaders told = new TopicLeaders(name, answer.topicId(), List.of(leaders));
+        TopicLeaders reported = new TopicLeaders(name, response.topicId(), List.of(leaders));
         TopicLeaders known = topics.get(name);
-        TopicLeaders newest = known == null ? told : told.keepNewerLeaders(known);
+        TopicLeaders newest = known == null ? reported : reported.keepNewerLeaders(known);
         topics.put(name, newest);
         return newest.partitions().stream().allMatch(Leader::isKnown);
     }

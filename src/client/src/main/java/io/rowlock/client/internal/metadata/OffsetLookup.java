@@ -137,9 +137,9 @@ public final class OffsetLookup {
         CompletableFuture<Map<TopicPartition, LogPosition>> found = new CompletableFuture<>();
         ClientLoop.whenDone(
                 broker.send(ClientApi.LIST_OFFSETS, request, ListOffsetsResponse.class, config.requestTimeout()),
-                (answer, failure) -> {
-                    if (answer != null) {
-                        complete(found, answer);
+                (response, failure) -> {
+                    if (response != null) {
+                        complete(found, response);
                     } else if (failure == null || RetriableClientException.isRetriable(failure)) {
                         cluster.refresh();
                         found.complete(Map.of());
@@ -150,9 +150,9 @@ public final class OffsetLookup {
         return found;
     }
 
-    private void complete(CompletableFuture<Map<TopicPartition, LogPosition>> found, ListOffsetsResponse answer) {
+    private void complete(CompletableFuture<Map<TopicPartition, LogPosition>> found, ListOffsetsResponse response) {
         Map<TopicPartition, LogPosition> positions = new HashMap<>();
-        for (ListOffsetsTopicResponse topic : answer.topics()) {
+        for (ListOffsetsTopicResponse topic : response.topics()) {
             for (ListOffsetsPartitionResponse partition : topic.partitions()) {
                 TopicPartition id = new TopicPartition(topic.name(), partition.partitionIndex());
                 ErrorCode error = ErrorCode.forCode(partition.errorCode());
@@ -164,7 +164,8 @@ public final class OffsetLookup {
                     found.completeExceptionally(ApiAccess.get()
                             .refused(
                                     error,
-                                    "no offset of " + id + " is told: " + error + ", " + error.defaultMessage()));
+                                    "cannot look up an offset of " + id + ": " + error + ", "
+                                            + error.defaultMessage()));
                     return;
                 }
             }

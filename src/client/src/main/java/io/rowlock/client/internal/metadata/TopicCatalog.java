@@ -45,7 +45,7 @@ public final class TopicCatalog {
                 ClientApi.METADATA,
                 request,
                 MetadataResponse.class,
-                answer -> answer.topics().stream()
+                response -> response.topics().stream()
                         .filter(topic -> !topic.isInternal())
                         .map(MetadataResponseTopic::name)
                         .map(String::valueOf)
@@ -63,7 +63,7 @@ public final class TopicCatalog {
                 ClientApi.METADATA,
                 request,
                 MetadataResponse.class,
-                answer -> answer.topics().stream()
+                response -> response.topics().stream()
                         .filter(topic -> topic.errorCode() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code())
                         .map(TopicCatalog::description)
                         .collect(toMap(TopicDescription::name, topic -> topic)));
@@ -84,13 +84,13 @@ public final class TopicCatalog {
         CreateTopicsRequest request = new CreateTopicsRequest()
                 .setTimeoutMs((int) config.requestTimeout().toMillis())
                 .setTopics(topics.stream().map(TopicCatalog::creatable).toList());
-        return sendToAnyBroker(ClientApi.CREATE_TOPICS, request, CreateTopicsResponse.class, answer -> {
-                    answer.topics().stream()
+        return sendToAnyBroker(ClientApi.CREATE_TOPICS, request, CreateTopicsResponse.class, response -> {
+                    response.topics().stream()
                             .filter(topic -> topic.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
                             .forEach(topic -> check(topic.errorCode(), topic.name(), topic.errorMessage()));
-                    return answer;
+                    return response;
                 })
-                .thenAccept(answer -> {});
+                .thenAccept(response -> {});
     }
 
     /** After a failure, the next attempt goes to another broker. */

@@ -24,7 +24,8 @@ public record BrokerAddress(String host, int port) {
         Matcher parts = FORMAT.matcher(trimmed);
         int port = parts.matches() ? Integer.parseInt(parts.group("port")) : 0;
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("'" + trimmed + "' is no address of a broker: write it as host:9092");
+            throw new IllegalArgumentException(
+                    "'" + trimmed + "' is not a valid broker address: use host:port, such as localhost:9092");
         }
         String host = parts.group("ipv6") == null ? parts.group("host") : parts.group("ipv6");
         return new BrokerAddress(host.isEmpty() ? "localhost" : host, port);

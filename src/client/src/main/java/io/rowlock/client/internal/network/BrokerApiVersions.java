@@ -13,9 +13,9 @@ final class BrokerApiVersions {
     private final BrokerAddress broker;
     private final Map<Short, ApiVersion> ranges = new HashMap<>();
 
-    BrokerApiVersions(BrokerAddress broker, ApiVersionsResponse answer) {
+    BrokerApiVersions(BrokerAddress broker, ApiVersionsResponse response) {
         this.broker = broker;
-        answer.apiKeys().forEach(range -> ranges.put(range.apiKey(), range));
+        response.apiKeys().forEach(range -> ranges.put(range.apiKey(), range));
     }
 
     /** @throws ClientException if the client and the broker have no version in common */
@@ -23,13 +23,13 @@ final class BrokerApiVersions {
         ApiVersion served = ranges.get(api.key().id());
         if (served == null) {
             throw ApiAccess.get()
-                    .failure(broker + " does not serve " + api.key().apiName());
+                    .failure(broker + " does not support " + api.key().apiName());
         }
         short newest = (short) Math.min(api.maxVersion(), served.maxVersion());
         if (newest < Math.max(api.minVersion(), served.minVersion())) {
             throw ApiAccess.get()
-                    .failure(broker + " serves " + api.key().apiName() + " in versions " + served.minVersion()
-                            + " to " + served.maxVersion() + ", and this client speaks " + api.minVersion() + " to "
+                    .failure(broker + " supports " + api.key().apiName() + " in versions " + served.minVersion()
+                            + " to " + served.maxVersion() + ", and this client supports " + api.minVersion() + " to "
                             + api.maxVersion());
         }
         return newest;

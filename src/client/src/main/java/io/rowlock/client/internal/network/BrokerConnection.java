@@ -50,7 +50,7 @@ public final class BrokerConnection {
     /**
      * @param openCount counts this connection while it is open
      * @param failing contains the address from a disconnect or failed attempt until a connection to that address opens
-     * @param lost runs when the open connection breaks
+     * @param onDisconnect runs when the open connection breaks
      */
     BrokerConnection(
             BrokerAddress address,
@@ -60,7 +60,7 @@ public final class BrokerConnection {
             AtomicInteger openCount,
             Set<BrokerAddress> failing,
             OutageLog outages,
-            Runnable lost) {
+            Runnable onDisconnect) {
         this.address = address;
         this.config = config;
         this.network = network;
@@ -68,7 +68,7 @@ public final class BrokerConnection {
         this.openCount = openCount;
         this.failing = failing;
         this.outages = outages;
-        this.onDisconnect = lost;
+        this.onDisconnect = onDisconnect;
         this.backoff = new Backoff(config.reconnectBackoff(), config.reconnectBackoffMax());
     }
 
@@ -146,12 +146,13 @@ public final class BrokerConnection {
                 .setClientSoftwareName(SOFTWARE_NAME)
                 .setClientSoftwareVersion(SOFTWARE_VERSION);
         return loop.onLoop(connection.send(ApiKey.API_VERSIONS, API_VERSIONS_VERSION, request, config.requestTimeout()))
-                .thenApply(answer -> {
-                    ApiVersionsResponse versions = (ApiVersionsResponse) answer;
+                .thenApply(response -> {
+                    ApiVersionsResponse versions = (ApiVersionsResponse) response;
                     if (versions.errorCode() != ErrorCode.NONE.code()) {
                         connection.close();
                         throw ApiAccess.get()
-                                .failure(address + " refused the client: " + ErrorCode.forCode(versions.errorCode()));
+                                .failure(address + " rejected the ApiVersions request: "
+                                        + ErrorCode.forCode(versions.errorCode()));
                     }
                     return new Open(connection, new BrokerApiVersions(address, versions));
                 });

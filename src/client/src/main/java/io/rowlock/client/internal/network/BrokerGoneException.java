@@ -8,6 +8,6 @@ public final class BrokerGoneException extends RetriableClientException {
     private static final long serialVersionUID = 1L;
 
     public BrokerGoneException(Object node) {
-        super(node + " is not in the cluster any more, or the client is closed", null);
+        super(node + " has left the cluster, or the client is closed", null);
     }
 }

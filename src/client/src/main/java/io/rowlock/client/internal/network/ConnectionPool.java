@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 public final class ConnectionPool {
 
-    private record Key(BrokerAddress address, ConnectionTag lane) {}
+    private record Key(BrokerAddress address, ConnectionTag tag) {}
 
     private final ClientConfig config;
     private final PeerNetwork network;
@@ -40,8 +40,8 @@ public final class ConnectionPool {
         disconnectListener = task;
     }
 
-    public BrokerConnection get(BrokerAddress address, ConnectionTag lane) {
-        return all.computeIfAbsent(new Key(address, lane), any -> {
+    public BrokerConnection get(BrokerAddress address, ConnectionTag tag) {
+        return all.computeIfAbsent(new Key(address, tag), any -> {
             BrokerConnection connection = new BrokerConnection(
                     address, config, network, loop, open, failing, outages, () -> disconnectListener.run());
             if (closed) {
@@ -59,12 +59,12 @@ public final class ConnectionPool {
     /** Closes the connections to all other addresses. */
     public void retainOnly(Set<BrokerAddress> wanted) {
         failing.retainAll(wanted);
-        closeIf(way -> !wanted.contains(way.address()));
+        closeIf(key -> !wanted.contains(key.address()));
     }
 
     /** Closes the connections with this tag. */
-    public void close(ConnectionTag lane) {
-        closeIf(way -> way.lane() == lane);
+    public void close(ConnectionTag tag) {
+        closeIf(key -> key.tag() == tag);
     }
 
     private void closeIf(Predicate<Key> unwanted) {

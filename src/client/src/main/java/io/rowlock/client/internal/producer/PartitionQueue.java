@@ -28,7 +28,7 @@ final class PartitionQueue {
     private int nextSequence;
     private int failures;
     private long notBeforeNanos;
-    private String lastReason = "no answer has come yet";
+    private String lastReason = "no response yet";
 
     PartitionQueue(String topic, int partition, int batchBytesMax, long nowNanos) {
         this.topic = topic;

@@ -46,8 +46,8 @@ final class ProduceResponseHandler {
     private final Backoff backoff;
 
     /**
-     * @param done receives the records that have left the producer's buffer
-     * @param lookAfter wakes the sender after a delay
+     * @param onDone receives the records that have left the producer's buffer
+     * @param wakeAfter wakes the sender after a delay
      */
     ProduceResponseHandler(
             ProducerConfig config,
@@ -55,14 +55,14 @@ final class ProduceResponseHandler {
             ClientMetadata cluster,
             ClientLoop loop,
             ProducerIdManager ids,
-            Consumer<List<PendingRecord>> done,
-            Consumer<Duration> lookAfter) {
+            Consumer<List<PendingRecord>> onDone,
+            Consumer<Duration> wakeAfter) {
         this.config = config;
         this.cluster = cluster;
         this.loop = loop;
         this.ids = ids;
-        this.onDone = done;
-        this.wakeAfter = lookAfter;
+        this.onDone = onDone;
+        this.wakeAfter = wakeAfter;
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
     }
 
@@ -72,8 +72,8 @@ final class ProduceResponseHandler {
                 || failure instanceof BrokerGoneException
                 || (failure instanceof PeerUnreachableException unreachable && unreachable.refused());
         for (Part part : call.parts()) {
-            if (failure instanceof ClientException refusal) {
-                rejectBatch(part, refusal);
+            if (failure instanceof ClientException rejection) {
+                rejectBatch(part, rejection);
                 continue;
             }
             if (!notSent) {
@@ -84,49 +84,49 @@ final class ProduceResponseHandler {
         cluster.refresh();
     }
 
-    void handleResponse(ProduceRequestBatches call, ProduceResponse response) {
-        Map<TopicPartition, PartitionProduceResponse> answers = new HashMap<>();
-        for (TopicProduceResponse topic : response.responses()) {
+    void handleResponse(ProduceRequestBatches call, ProduceResponse produced) {
+        Map<TopicPartition, PartitionProduceResponse> responses = new HashMap<>();
+        for (TopicProduceResponse topic : produced.responses()) {
             topic.partitionResponses()
-                    .forEach(each -> answers.put(new TopicPartition(topic.name(), each.index()), each));
+                    .forEach(each -> responses.put(new TopicPartition(topic.name(), each.index()), each));
         }
         for (Part part : call.parts()) {
-            PartitionProduceResponse answer = answers.get(
+            PartitionProduceResponse response = responses.get(
                     new TopicPartition(part.queue().topic(), part.queue().partition()));
-            if (answer == null) {
+            if (response == null) {
                 part.batch().markOutcomeUnknown();
-                retry(part, "the broker said nothing of this partition", null);
+                retry(part, "the response did not include this partition", null);
             } else {
-                handleResponse(part, answer, response.nodeEndpoints());
+                handleResponse(part, response, produced.nodeEndpoints());
             }
         }
     }
 
-    private void handleResponse(Part part, PartitionProduceResponse answer, List<NodeEndpoint> endpoints) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private void handleResponse(Part part, PartitionProduceResponse response, List<NodeEndpoint> endpoints) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         switch (error) {
-            case NONE, DUPLICATE_SEQUENCE_NUMBER -> handleSuccess(part, answer);
-            case MESSAGE_TOO_LARGE -> handleTooLarge(part, answer);
-            case INVALID_RECORD, INVALID_TIMESTAMP -> handleInvalidRecords(part, answer);
+            case NONE, DUPLICATE_SEQUENCE_NUMBER -> handleSuccess(part, response);
+            case MESSAGE_TOO_LARGE -> handleTooLarge(part, response);
+            case INVALID_RECORD, INVALID_TIMESTAMP -> handleInvalidRecords(part, response);
             case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH ->
-                handleUnknownProducer(part, rejection(part, answer));
+                handleUnknownProducer(part, rejection(part, response));
             case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND -> {
                 part.batch().markOutcomeUnknown();
-                retry(part, reason(answer), null);
+                retry(part, reason(response), null);
             }
             default -> {
                 if (error.isRetriable()) {
                     // A fenced leader also rejects batches that it has written, and the next leader may have them.
                     part.batch().markOutcomeUnknown();
-                    retry(part, reason(answer), applyLeaderHint(part, answer.currentLeader(), endpoints));
+                    retry(part, reason(response), applyLeaderHint(part, response.currentLeader(), endpoints));
                 } else {
-                    rejectBatch(part, rejection(part, answer));
+                    rejectBatch(part, rejection(part, response));
                 }
             }
         }
     }
 
-    private void handleSuccess(Part part, PartitionProduceResponse answer) {
+    private void handleSuccess(Part part, PartitionProduceResponse response) {
         List<PendingRecord> records = part.batch().records();
         part.queue().onDelivered(part.batch());
         for (int i = 0; i < records.size(); i++) {
@@ -135,49 +135,49 @@ final class ProduceResponseHandler {
                     .complete(new SentRecord(
                             part.queue().topic(),
                             part.queue().partition(),
-                            answer.baseOffset() < 0 ? SentRecord.UNKNOWN : answer.baseOffset() + i,
-                            answer.logAppendTimeMs() < 0 ? record.timestampMillis() : answer.logAppendTimeMs()));
+                            response.baseOffset() < 0 ? SentRecord.UNKNOWN : response.baseOffset() + i,
+                            response.logAppendTimeMs() < 0 ? record.timestampMillis() : response.logAppendTimeMs()));
         }
         onDone.accept(records);
     }
 
-    private void handleTooLarge(Part part, PartitionProduceResponse answer) {
+    private void handleTooLarge(Part part, PartitionProduceResponse response) {
         if (part.batch().records().size() == 1) {
-            rejectSentRecords(part, rejection(part, answer));
+            rejectSentRecords(part, rejection(part, response));
         } else {
             part.queue().split(part.batch());
         }
     }
 
     /** Fails only the records that the broker names (KIP-467). Nothing was written, so the others are retried. */
-    private void handleInvalidRecords(Part part, PartitionProduceResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
-        Map<Integer, PendingRecord> atFault = new HashMap<>();
+    private void handleInvalidRecords(Part part, PartitionProduceResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
+        Map<Integer, PendingRecord> invalid = new HashMap<>();
         List<PendingRecord> records = part.batch().records();
-        for (BatchIndexAndErrorMessage each : answer.recordErrors()) {
+        for (BatchIndexAndErrorMessage each : response.recordErrors()) {
             if (each.batchIndex() >= 0 && each.batchIndex() < records.size()) {
                 PendingRecord record = records.get(each.batchIndex());
-                atFault.put(each.batchIndex(), record);
+                invalid.put(each.batchIndex(), record);
                 String message = each.batchIndexErrorMessage();
-                fail(record, newRejection(part, error, message == null ? answer.errorMessage() : message));
+                fail(record, newRejection(part, error, message == null ? response.errorMessage() : message));
             }
         }
-        if (atFault.isEmpty() || atFault.size() == records.size()) {
-            rejectSentRecords(part, rejection(part, answer));
+        if (invalid.isEmpty() || invalid.size() == records.size()) {
+            rejectSentRecords(part, rejection(part, response));
             return;
         }
-        part.queue().retryWithout(part.batch(), atFault.keySet());
-        onDone.accept(List.copyOf(atFault.values()));
+        part.queue().retryWithout(part.batch(), invalid.keySet());
+        onDone.accept(List.copyOf(invalid.values()));
     }
 
     /**
      * Handles a broker that has lost the producer's state. A batch that was certainly not written is retried under a
      * new producer id. Any other batch fails, because a retry could duplicate it.
      */
-    private void handleUnknownProducer(Part part, ClientException refusal) {
+    private void handleUnknownProducer(Part part, ClientException rejection) {
         ids.invalidate(part.batch().producer());
         if (part.batch().mayBeWritten()) {
-            failBatch(part.queue(), part.batch(), refusal);
+            failBatch(part.queue(), part.batch(), rejection);
         } else {
             part.queue().requeue(part.batch());
         }
@@ -199,15 +199,15 @@ final class ProduceResponseHandler {
     }
 
     /** @param hasNewLeader null if the error is unrelated to leadership */
-    private void retry(Part part, String reason, @Nullable Boolean moved) {
+    private void retry(Part part, String reason, @Nullable Boolean hasNewLeader) {
         long now = loop.now();
         PartitionQueue queue = part.queue();
         if (part.batch().isExpired(now)) {
             failBatch(queue, part.batch(), late(reason));
             return;
         }
-        boolean known = moved != null && moved;
-        if (moved != null && !known) {
+        boolean known = hasNewLeader != null && hasNewLeader;
+        if (hasNewLeader != null && !known) {
             cluster.refresh();
         }
         // Only the first retry is immediate. A second rejection means that the hinted broker is not the leader yet.
@@ -218,18 +218,18 @@ final class ProduceResponseHandler {
     }
 
     /** Fails the records that were sent. Held-back records may be valid, and are retried if possible. */
-    private void rejectSentRecords(Part part, ClientException refusal) {
+    private void rejectSentRecords(Part part, ClientException rejection) {
         if (part.queue().retryHeldBack(part.batch())) {
             List<PendingRecord> sent = part.batch().records();
-            sent.forEach(record -> fail(record, refusal));
+            sent.forEach(record -> fail(record, rejection));
             onDone.accept(sent);
         } else {
-            rejectBatch(part, refusal);
+            rejectBatch(part, rejection);
         }
     }
 
-    private void rejectBatch(Part part, ClientException refusal) {
-        failBatch(part.queue(), part.batch(), refusal);
+    private void rejectBatch(Part part, ClientException rejection) {
+        failBatch(part.queue(), part.batch(), rejection);
     }
 
     /** Fails a batch that is not in flight. */
@@ -296,20 +296,20 @@ final class ProduceResponseHandler {
         record.result().completeExceptionally(why);
     }
 
-    private static RefusedException rejection(Part part, PartitionProduceResponse answer) {
-        return newRejection(part, ErrorCode.forCode(answer.errorCode()), answer.errorMessage());
+    private static RefusedException rejection(Part part, PartitionProduceResponse response) {
+        return newRejection(part, ErrorCode.forCode(response.errorCode()), response.errorMessage());
     }
 
     private static RefusedException newRejection(Part part, ErrorCode error, @Nullable String message) {
         return ApiAccess.get()
                 .refused(
                         error,
-                        part.queue() + " does not take the record: " + error + ", "
+                        part.queue() + " rejected the record: " + error + ", "
                                 + (message == null ? error.defaultMessage() : message));
     }
 
-    private static String reason(PartitionProduceResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
-        return error + ", " + (answer.errorMessage() == null ? error.defaultMessage() : answer.errorMessage());
+    private static String reason(PartitionProduceResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
+        return error + ", " + (response.errorMessage() == null ? error.defaultMessage() : response.errorMessage());
     }
 }

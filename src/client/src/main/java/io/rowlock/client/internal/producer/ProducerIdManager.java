@@ -32,13 +32,13 @@ final class ProducerIdManager {
     private int failures;
     private boolean closed;
 
-    /** @param changed runs when an id or a fatal error arrives */
-    ProducerIdManager(ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable changed) {
+    /** @param onChange runs when an id or a fatal error arrives */
+    ProducerIdManager(ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable onChange) {
         this.config = config;
         this.cluster = cluster;
         this.loop = loop;
         this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
-        this.onChange = changed;
+        this.onChange = onChange;
     }
 
     /** Returns the current id. If there is none, requests one and returns null. */
@@ -76,26 +76,26 @@ final class ProducerIdManager {
         BrokerConnection broker = cluster.anyNode();
         ClientLoop.whenDone(
                 broker.send(ClientApi.INIT_PRODUCER_ID, request, InitProducerIdResponse.class, config.requestTimeout()),
-                (answer, failure) -> {
-                    ErrorCode error = failure == null ? ErrorCode.forCode(answer.errorCode()) : ErrorCode.NONE;
+                (response, failure) -> {
+                    ErrorCode error = failure == null ? ErrorCode.forCode(response.errorCode()) : ErrorCode.NONE;
                     if (failure != null || error.isRetriable()) {
                         failures++;
                         cluster.avoid(broker);
                         loop.schedule(backoff.pause(failures, loop.random()), this::requestProducerId);
                     } else {
-                        handleResponse(answer, error);
+                        handleResponse(response, error);
                     }
                 });
     }
 
-    private void handleResponse(InitProducerIdResponse answer, ErrorCode error) {
+    private void handleResponse(InitProducerIdResponse response, ErrorCode error) {
         requestInFlight = false;
         failures = 0;
         if (error == ErrorCode.NONE) {
-            current = new ProducerIdAndEpoch(answer.producerId(), answer.producerEpoch());
+            current = new ProducerIdAndEpoch(response.producerId(), response.producerEpoch());
         } else {
             fatalError = ApiAccess.get()
-                    .refused(error, "the cluster gives this producer no id: " + error + ", " + error.defaultMessage());
+                    .refused(error, "cannot obtain a producer id: " + error + ", " + error.defaultMessage());
         }
         onChange.run();
     }

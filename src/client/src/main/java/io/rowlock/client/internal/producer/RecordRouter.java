@@ -37,17 +37,17 @@ final class RecordRouter {
     /** The records without a partition, by topic and in order. */
     private final Map<String, Deque<PendingRecord>> unrouted = new HashMap<>();
 
-    /** @param refuse receives the records of topics with a fatal metadata error, and that error */
+    /** @param reject receives the records of topics with a fatal metadata error, and that error */
     RecordRouter(
             ProducerConfig config,
             ClientMetadata cluster,
             ClientLoop loop,
-            BiConsumer<List<PendingRecord>, ClientException> refuse) {
+            BiConsumer<List<PendingRecord>, ClientException> reject) {
         this.config = config;
         this.cluster = cluster;
         this.loop = loop;
         this.partitioner = new Partitioner(loop.random());
-        this.reject = refuse;
+        this.reject = reject;
     }
 
     void add(PendingRecord record) {
@@ -71,7 +71,7 @@ final class RecordRouter {
                         ApiAccess.get()
                                 .refused(
                                         error,
-                                        "nothing can be sent to topic " + topic + ": " + error + ", "
+                                        "cannot send to topic " + topic + ": " + error + ", "
                                                 + error.defaultMessage()));
             }
         }
@@ -83,7 +83,7 @@ final class RecordRouter {
     }
 
     private void route(String topic, TopicLeaders view) {
-        Deque<PendingRecord> homeless = new ArrayDeque<>();
+        Deque<PendingRecord> unplaced = new ArrayDeque<>();
         for (PendingRecord record : take(topic)) {
             int partition = partitioner.choose(record.record(), record.bytes(), view);
             if (partition < view.partitions().size()) {
@@ -91,12 +91,12 @@ final class RecordRouter {
                 queue.add(record);
                 active.add(queue);
             } else {
-                homeless.add(record);
+                unplaced.add(record);
             }
         }
-        if (!homeless.isEmpty()) {
+        if (!unplaced.isEmpty()) {
             // Partitions may have been added since the last refresh.
-            unrouted.put(topic, homeless);
+            unrouted.put(topic, unplaced);
             cluster.refresh();
         }
     }
@@ -147,11 +147,12 @@ final class RecordRouter {
         Throwable failure = cluster.lastFailure();
         TopicLeaders view = cluster.topic(topic);
         if (view != null) {
-            return "topic " + topic + " has " + view.partitions().size() + " partitions, and not the one it is for";
+            return "topic " + topic + " has " + view.partitions().size()
+                    + " partitions, and the record's partition is not among them";
         }
         if (failure != null) {
-            return "no broker could be asked for topic " + topic + ": " + failure.getMessage();
+            return "cannot fetch the metadata of topic " + topic + ": " + failure.getMessage();
         }
-        return "topic " + topic + " is not known: " + (error == null ? "no broker answered" : error);
+        return "topic " + topic + " is not known: " + (error == null ? "no broker responded" : error);
     }
 }

@@ -37,7 +37,7 @@ final class SendBuffer {
             record.result()
                     .completeExceptionally(ApiAccess.get()
                             .failure("the buffer is full, and " + WAITING_MAX
-                                    + " records wait for room: send further ones when earlier ones are delivered"));
+                                    + " records wait for space: wait for earlier sends, or use sendAll"));
         }
     }
 

@@ -87,7 +87,7 @@ public final class Sender {
                     .completeExceptionally(ApiAccess.get()
                             .refused(
                                     ErrorCode.MESSAGE_TOO_LARGE,
-                                    "a record takes " + record.bytes() + " bytes, which is more than recordBytesMax ("
+                                    "the record has " + record.bytes() + " bytes, which is more than recordBytesMax ("
                                             + config.recordBytesMax() + ")"));
         } else {
             buffer.add(record);
@@ -116,9 +116,9 @@ public final class Sender {
             return;
         }
         router.route();
-        ClientException refusal = ids.fatalError();
-        if (refusal != null) {
-            router.queues().forEach(queue -> responses.failAll(queue, refusal));
+        ClientException rejection = ids.fatalError();
+        if (rejection != null) {
+            router.queues().forEach(queue -> responses.failAll(queue, rejection));
         } else if (!isIdempotent() || ids.current() != null) {
             sendReadyBatches();
         }
@@ -159,19 +159,19 @@ public final class Sender {
     private void sendRequest(int node, ProduceRequestBatches call) {
         BrokerSendState target = target(node);
         target.onRequestSent();
-        CompletionStage<ProduceResponse> answering = encode(call).thenCompose(request -> {
+        CompletionStage<ProduceResponse> responding = encode(call).thenCompose(request -> {
             BrokerConnection broker = cluster.node(node);
             return broker == null
                     ? CompletableFuture.failedFuture(new BrokerGoneException("node " + node))
                     : broker.send(ClientApi.PRODUCE, request, ProduceResponse.class, client.requestTimeout());
         });
-        ClientLoop.whenDone(answering, (answer, failure) -> {
+        ClientLoop.whenDone(responding, (response, failure) -> {
             target.onResponse();
             if (failure != null) {
                 responses.handleFailure(call, failure);
             } else {
-                throttle(target, answer.throttleTimeMs());
-                responses.handleResponse(call, answer);
+                throttle(target, response.throttleTimeMs());
+                responses.handleResponse(call, response);
             }
             wake();
         });
@@ -184,7 +184,8 @@ public final class Sender {
             try {
                 return call.encode(config, timeoutMs);
             } catch (RuntimeException | LinkageError e) {
-                throw ApiAccess.get().failure("records cannot be written as " + config.compression() + ": " + e, e);
+                throw ApiAccess.get()
+                        .failure("cannot encode records with compression " + config.compression() + ": " + e, e);
             }
         };
         return config.compression() == CompressionType.NONE
@@ -225,7 +226,7 @@ public final class Sender {
         deadlineCheckScheduled = false;
         long now = loop.now();
         for (PendingRecord record : buffer.takeExpired(now)) {
-            record.result().completeExceptionally(responses.late("the buffer had no room for it"));
+            record.result().completeExceptionally(responses.late("the buffer was full"));
         }
         router.takeExpired(now).forEach((topic, records) -> responses.late(records, router.unroutedReason(topic)));
         router.queues().forEach(queue -> responses.checkDeadline(queue, now));

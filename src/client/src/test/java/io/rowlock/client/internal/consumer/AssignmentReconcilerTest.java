@@ -20,7 +20,7 @@ class AssignmentReconcilerTest {
     private static final TopicPartition FIRST = new TopicPartition("topic", 0);
     private static final TopicPartition SECOND = new TopicPartition("topic", 1);
 
-    /** It takes for ever to give something up. */
+    /** A listener whose revocation never finishes. */
     private static final class Slow implements AssignmentReconciler.Listener {
         @Override
         public Uni<Void> assigned(Set<TopicPartition> partitions) {
@@ -49,9 +49,9 @@ class AssignmentReconcilerTest {
         handover.assign(Map.of(partition, StartOffset.earliest()));
     }
 
-    /** The group has thrown the member out by then, and given them to another one. */
+    /** By then the group has removed the member, and reassigned the partitions. */
     @Test
-    void partitionsThatWereLostBeforeTheirTurnCameAreNotRead() {
+    void partitionsLostBeforeTheirAssignmentRunsAreNotRead() {
         assign(FIRST);
         handover.revoke(Set.of(FIRST));
         assign(SECOND);

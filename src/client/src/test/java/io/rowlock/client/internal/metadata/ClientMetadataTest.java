@@ -23,9 +23,9 @@ class ClientMetadataTest {
     private final FakeBroker broker = new FakeBroker(scheduler, 1);
     private final ClientMetadata cluster = new ClientMetadata(client, new ConnectionPool(client, broker, loop), loop);
 
-    /** A question for one that was deleted would create it again. */
+    /** Requesting a deleted topic would re-create it. */
     @Test
-    void topicsThatNobodyUsesAnyMoreAreNotAskedFor() {
+    void stopsRequestingUnusedTopics() {
         cluster.topic("once");
         cluster.addListener(() -> cluster.topic(FakeBroker.TOPIC));
         scheduler.advance(Duration.ofHours(1));

@@ -43,7 +43,7 @@ class BrokerAddressTest {
     }
 
     @Test
-    void recognizesPrefixesThatAskForSecurity() {
+    void recognizesSecureProtocolPrefixes() {
         assertThat(BrokerAddress.hasSecureProtocolPrefix("SASL_SSL://a:1")).isTrue();
         assertThat(BrokerAddress.hasSecureProtocolPrefix("ssl://a:1")).isTrue();
         assertThat(BrokerAddress.hasSecureProtocolPrefix("PLAINTEXT://ssl:1")).isFalse();

@@ -9,15 +9,15 @@ class BrokerSendStateTest {
 
     private final BrokerSendState target = new BrokerSendState();
 
-    /** Whoever looks has read the clock before the broker was known. */
+    /** The caller may have read the clock before the broker's state was created. */
     @Test
-    void aNewBrokerIsFreeWhateverTheTime() {
+    void aNewBrokerAcceptsRequestsAtAnyClockValue() {
         assertThat(target.canSend(-1)).isTrue();
         assertThat(target.canSend(Long.MAX_VALUE)).isTrue();
     }
 
     @Test
-    void aThrottledBrokerIsLeftAloneForAsLongAsItWants() {
+    void honorsTheThrottleTime() {
         assertThat(target.canSend(0)).isTrue();
         target.throttle(Duration.ofNanos(100), 50);
         assertThat(target.canSend(149)).isFalse();
@@ -25,7 +25,7 @@ class BrokerSendStateTest {
     }
 
     @Test
-    void fiveRequestsAreUnderWayAtMost() {
+    void atMostFiveRequestsAreInFlight() {
         for (int sent = 0; sent < 5; sent++) {
             assertThat(target.canSend(0)).isTrue();
             target.onRequestSent();

@@ -28,7 +28,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who gives up a batch must know whether it may be written: the next one would pass for it under the same sequence. */
+/**
+ * When a batch fails, the producer must know whether it may have been written. The broker would take the next batch
+ * with the same sequence for a duplicate.
+ */
 class ProduceResponseHandlerTest {
 
     private final SimClock clock = new SimClock();
@@ -75,10 +78,10 @@ class ProduceResponseHandlerTest {
                                 .setPartitionResponses(List.of(answer.setIndex(0))))));
     }
 
-    /** The broker names it, and has written none (KIP-467). */
+    /** The broker names the invalid record, and has written none (KIP-467). */
     @ParameterizedTest
     @EnumSource(names = {"INVALID_RECORD", "INVALID_TIMESTAMP"})
-    void onlyTheRecordAtFaultIsRefused(ErrorCode error) {
+    void onlyTheInvalidRecordFails(ErrorCode error) {
         PartitionQueue queue = new PartitionQueue("t", 0, 1_000, loop.now());
         PendingRecord good = pending(Duration.ofSeconds(100));
         PendingRecord bad = pending(Duration.ofSeconds(100));
@@ -118,7 +121,10 @@ class ProduceResponseHandlerTest {
         assertThat(queue.startAttempt(null).mayBeWritten()).isTrue();
     }
 
-    /** Whoever has it refuses everything else under its first sequence; under another one it would be written twice. */
+    /**
+     * A broker that has the batch rejects any other with its first sequence. Another sequence would duplicate the
+     * records.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aBatchThatIsTooLargeAndMayBeWrittenIsTriedInHalvesUnderItsSequence(boolean isWritten) {
@@ -147,8 +153,8 @@ class ProduceResponseHandlerTest {
     }
 
     /**
-     * Those behind it go on under its sequence, fewer than in any attempt that may be written: a broker takes a batch with as many for
-     * that one, and they would be lost.
+     * The held-back records reuse the sequence, in a batch shorter than every attempt that may have been written. A
+     * broker would take a batch of equal length for a duplicate, and drop its records.
      */
     @ParameterizedTest
     @CsvSource({
@@ -186,9 +192,9 @@ class ProduceResponseHandlerTest {
         }
     }
 
-    /** One batch may hold what came in two minutes without a leader. */
+    /** One batch may hold the records of 2 minutes without a leader. */
     @Test
-    void aRecordHasItsOwnTimeWhateverBatchItIsIn() {
+    void eachRecordOfABatchHasItsOwnDeadline() {
         PartitionQueue queue = new PartitionQueue("t", 0, 1_000, loop.now());
         PendingRecord early = pending(Duration.ofSeconds(100));
         PendingRecord later = pending(Duration.ofSeconds(200));

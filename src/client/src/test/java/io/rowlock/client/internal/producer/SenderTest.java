@@ -49,10 +49,10 @@ class SenderTest {
     private final FakeBroker broker = new FakeBroker(scheduler, 1);
     private final ClientMetadata cluster = new ClientMetadata(client, new ConnectionPool(client, broker, loop), loop);
 
-    /** And not only when it is time to look for late ones. */
+    /** The producer must not wait for the next deadline check. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theRoomOfRefusedRecordsIsUsedAtOnce(boolean topicIsRefused) {
+    void reusesTheBufferSpaceOfRejectedRecordsAtOnce(boolean topicIsRefused) {
         ErrorCode refused = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
         broker.topicError = topicIsRefused ? refused : ErrorCode.NONE;
         broker.others.put(
@@ -69,7 +69,7 @@ class SenderTest {
                 .allSatisfy(outcome -> assertThat(outcome).isCompletedExceptionally());
     }
 
-    /** It is given up, and nobody would hear that it was written. */
+    /** The send has already failed, so the application would not learn that the record was written. */
     @Test
     void aClosedProducerSendsNothingAgain() {
         AtomicInteger attempts = takeRecords(ErrorCode.REQUEST_TIMED_OUT);
@@ -83,9 +83,9 @@ class SenderTest {
         assertThat(attempts).hasValue(1);
     }
 
-    /** A broker that has it would take the next record for it: same producer, same sequence. */
+    /** A broker that has it would take the next record for a duplicate: same producer id, same sequence. */
     @Test
-    void nothingTakesThePlaceOfARefusedRecordThatMayBeWritten() {
+    void doesNotReuseTheSequenceOfARecordThatMayBeWritten() {
         AtomicLong lastId = new AtomicLong(6);
         broker.others.put(
                 ApiKey.INIT_PRODUCER_ID,
@@ -115,7 +115,7 @@ class SenderTest {
     }
 
     @Test
-    void aPermissionThatIsGrantedCountsSoon() {
+    void aGrantedPermissionTakesEffectSoon() {
         takeRecords(ErrorCode.NONE);
         broker.topicError = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
         Sender sender = new Sender(ProducerConfig.defaults(), client, cluster, loop);
@@ -129,7 +129,7 @@ class SenderTest {
         assertThat(outcome).isCompletedWithValueMatching(sent -> sent.partition() == 0);
     }
 
-    /** Returns how often the broker was asked to write. */
+    /** Returns the number of Produce requests. */
     private AtomicInteger takeRecords(ErrorCode error) {
         AtomicInteger attempts = new AtomicInteger();
         broker.others.put(ApiKey.INIT_PRODUCER_ID, request -> new InitProducerIdResponse().setProducerId(7));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Classes that want the same broker share it, and find nothing of each other in it. */
+/** Classes that declare the same broker share it, and do not see each other's data. */
 class SharedByClassesTest {
 
     private static @Nullable EmbeddedBroker shared;
@@ -35,7 +35,7 @@ class SharedByClassesTest {
         }
     }
 
-    /** An annotation of the application's own, with all that its tests need. */
+    /** An application's own composed annotation. */
     @WithRowlock(topics = "orders", scope = Scope.SUITE)
     @Retention(RetentionPolicy.RUNTIME)
     @interface IntegrationTest {}

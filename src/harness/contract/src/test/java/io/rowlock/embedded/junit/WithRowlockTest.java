@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** As an application's test would have it. */
+/** Uses the annotation as an application's test would. */
 @WithRowlock(
         topics = {"orders", "payments:3"},
         settings = "num.partitions=2")

@@ -75,27 +75,27 @@ public final class ClassicMembership implements ConsumerMembership {
     private int failures;
     private Scheduler.Timer heartbeat = () -> false;
 
-    /** @param end receives the error that ends the membership */
+    /** @param onFatalError receives the error that ends the membership */
     public ClassicMembership(
             GroupConfig config,
             Subscription subscription,
             GroupRequests requests,
             ConsumerAssignment assignment,
-            AssignmentReconciler handover,
+            AssignmentReconciler reconciler,
             ClientConfig client,
             ClientMetadata cluster,
             ClientLoop loop,
-            Consumer<ClientException> end) {
+            Consumer<ClientException> onFatalError) {
         this.config = config;
         this.requests = requests;
         this.leader = new GroupLeader(cluster, loop);
         this.cluster = cluster;
         this.loop = loop;
         this.assignment = assignment;
-        this.reconciler = handover;
+        this.reconciler = reconciler;
         this.topics = new TopicSubscription(subscription, client, cluster, loop, this::checkSubscription);
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
-        this.onFatalError = end;
+        this.onFatalError = onFatalError;
         this.identity = new Identity(Identity.NONE.generation(), "", config.instanceId());
     }
 
@@ -108,13 +108,13 @@ public final class ClassicMembership implements ConsumerMembership {
 
     private void checkSubscription() {
         if (phase == Phase.OUT || !topics.names().equals(joinedTopics)) {
-            rejoin("it wants other topics");
+            rejoin("the subscription changed");
         }
     }
 
     private void checkPartitionCounts() {
         if (phase == Phase.MEMBER && leader.isOutdated()) {
-            rejoin("topics have other partitions");
+            rejoin("a partition count changed");
         }
     }
 
@@ -136,30 +136,30 @@ public final class ClassicMembership implements ConsumerMembership {
         phase = Phase.JOINING;
         joinedTopics = topics.names();
         rebalanceRequestInFlight = true;
-        CompletableFuture<Void> answered = new CompletableFuture<>();
-        joinCompleted = answered;
-        ClientLoop.whenDone(requests.join(identity, joinedTopics, assignment.ids(), reason), (answer, failure) -> {
+        CompletableFuture<Void> completed = new CompletableFuture<>();
+        joinCompleted = completed;
+        ClientLoop.whenDone(requests.join(identity, joinedTopics, assignment.ids(), reason), (response, failure) -> {
             rebalanceRequestInFlight = false;
-            if (answer == null) {
+            if (response == null) {
                 retryJoin(failure);
             } else {
-                handleJoinResponse(answer, reason);
+                handleJoinResponse(response, reason);
             }
-            answered.complete(null);
+            completed.complete(null);
         });
     }
 
-    private void handleJoinResponse(JoinGroupResponse answer, String reason) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private void handleJoinResponse(JoinGroupResponse response, String reason) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error == ErrorCode.NONE) {
-            boolean comesBack =
+            boolean isReturning =
                     config.instanceId() != null && identity.memberId().isEmpty();
             // Also while leaving: only members of the new generation can make the final commit.
-            identity = new Identity(answer.generationId(), answer.memberId(), config.instanceId());
-            sync(answer, comesBack);
+            identity = new Identity(response.generationId(), response.memberId(), config.instanceId());
+            sync(response, isReturning);
         } else if (error == ErrorCode.MEMBER_ID_REQUIRED) {
             // Also while leaving: LeaveGroup needs the id.
-            identity = new Identity(identity.generation(), answer.memberId(), config.instanceId());
+            identity = new Identity(identity.generation(), response.memberId(), config.instanceId());
             join(reason);
         } else if (phase == Phase.LEAVING) {
             LOG.log(System.Logger.Level.DEBUG, "Leaving group {0} without having joined: {1}", config.id(), error);
@@ -169,25 +169,25 @@ public final class ClassicMembership implements ConsumerMembership {
     }
 
     /** @param isReturning whether this is a static member that the group may know from an earlier run */
-    private void sync(JoinGroupResponse joined, boolean comesBack) {
+    private void sync(JoinGroupResponse joined, boolean isReturning) {
         Assignor assignor = Assignor.of(String.valueOf(joined.protocolName()));
         rebalanceRequestInFlight = true;
         ClientLoop.whenDone(
                 CompletableFuture.completedFuture(joined)
-                        .thenCompose(answer -> computeAssignment(answer, assignor))
-                        .thenCompose(shares -> requests.sync(identity, assignor, shares)),
-                (answer, failure) -> {
+                        .thenCompose(response -> computeAssignment(response, assignor))
+                        .thenCompose(assignments -> requests.sync(identity, assignor, assignments)),
+                (response, failure) -> {
                     rebalanceRequestInFlight = false;
-                    if (answer == null) {
+                    if (response == null) {
                         retryJoin(failure);
                     } else if (phase == Phase.JOINING) {
                         // A returning leader does not know the assignment. A cooperative rebalance is cheap.
                         boolean unseen = joined.skipAssignment() && assignor == Assignor.COOPERATIVE_STICKY;
-                        handleSyncResponse(answer);
-                        if (phase == Phase.MEMBER && (unseen || (comesBack && !coversSubscription(answer)))) {
+                        handleSyncResponse(response);
+                        if (phase == Phase.MEMBER && (unseen || (isReturning && !coversSubscription(response)))) {
                             // It got its old assignment, even if its subscription or the topics have changed
                             // (KAFKA-12759, KAFKA-13435).
-                            rejoin("it came back to what was divided before");
+                            rejoin("the static member's old assignment may be outdated");
                         }
                     }
                 });
@@ -203,19 +203,20 @@ public final class ClassicMembership implements ConsumerMembership {
         List<MemberSubscription> members =
                 joined.members().stream().map(ConsumerProtocol::member).toList();
         // A static leader that returns skips the assignment (KIP-814), but must still watch the topics.
-        return leader.assign(assignor, members).thenApply(shares -> joined.skipAssignment() ? Map.of() : shares);
+        return leader.assign(assignor, members)
+                .thenApply(assignments -> joined.skipAssignment() ? Map.of() : assignments);
     }
 
     /** Returns whether the assignment has partitions of every subscribed topic, and of no other topic. */
-    private boolean coversSubscription(SyncGroupResponse answer) {
-        return ConsumerProtocol.partitions(answer.assignment()).stream()
+    private boolean coversSubscription(SyncGroupResponse response) {
+        return ConsumerProtocol.partitions(response.assignment()).stream()
                 .map(TopicPartition::topic)
                 .collect(toSet())
                 .equals(joinedTopics);
     }
 
-    private void handleSyncResponse(SyncGroupResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private void handleSyncResponse(SyncGroupResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             handleJoinError(error);
             return;
@@ -223,18 +224,18 @@ public final class ClassicMembership implements ConsumerMembership {
         phase = Phase.MEMBER;
         failures = 0;
         Set<TopicPartition> before = assignment.ids();
-        Set<TopicPartition> now = ConsumerProtocol.partitions(answer.assignment()).stream()
+        Set<TopicPartition> now = ConsumerProtocol.partitions(response.assignment()).stream()
                 .filter(id -> joinedTopics.contains(id.topic()))
                 .collect(toUnmodifiableSet());
-        Set<TopicPartition> gone =
+        Set<TopicPartition> revoked =
                 before.stream().filter(id -> !now.contains(id)).collect(toUnmodifiableSet());
-        CompletionStage<Void> givenUp = reconciler.revoke(gone);
+        CompletionStage<Void> revocation = reconciler.revoke(revoked);
         reconciler.assign(now.stream()
                 .filter(id -> !before.contains(id))
                 .collect(toMap(id -> id, id -> StartOffset.committed())));
-        if (!gone.isEmpty()) {
+        if (!revoked.isEmpty()) {
             // Other members get the revoked partitions only in the next rebalance.
-            ClientLoop.whenDone(givenUp, (nothing, failure) -> rejoin("it has given up partitions"));
+            ClientLoop.whenDone(revocation, (nothing, failure) -> rejoin("partitions were revoked"));
         }
         // Changes during the join were ignored.
         checkSubscription();
@@ -245,9 +246,9 @@ public final class ClassicMembership implements ConsumerMembership {
         switch (error) {
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> {
                 resetGeneration(error);
-                join("it was not a member any more");
+                join("the membership was lost");
             }
-            case REBALANCE_IN_PROGRESS -> join("others joined meanwhile");
+            case REBALANCE_IN_PROGRESS -> join("another rebalance started");
             default -> retryJoin(toException(error));
         }
     }
@@ -264,12 +265,12 @@ public final class ClassicMembership implements ConsumerMembership {
         if (phase != Phase.JOINING) {
             return;
         }
-        if (failure instanceof ClientException refusal) {
-            onFatalError.accept(refusal);
+        if (failure instanceof ClientException rejection) {
+            onFatalError.accept(rejection);
             return;
         }
         failures++;
-        LOG.log(System.Logger.Level.DEBUG, "Not in group {0} yet: {1}", config.id(), failure);
+        LOG.log(System.Logger.Level.DEBUG, "Failed to join group {0}, retrying: {1}", config.id(), failure);
         loop.schedule(backoff.pause(failures, loop.random()), () -> join("an earlier attempt failed"));
     }
 
@@ -285,9 +286,9 @@ public final class ClassicMembership implements ConsumerMembership {
             scheduleHeartbeat();
             // The coordinator waits for a joining member anyway, and that member's generation may be stale.
             if (phase != Phase.JOINING && identity.generation() >= 0) {
-                Identity asked = identity;
-                ClientLoop.whenDone(requests.heartbeat(asked), (error, failure) -> {
-                    if (error != null && error != ErrorCode.NONE && asked.equals(identity)) {
+                Identity sent = identity;
+                ClientLoop.whenDone(requests.heartbeat(sent), (error, failure) -> {
+                    if (error != null && error != ErrorCode.NONE && sent.equals(identity)) {
                         handleGroupError(error);
                     }
                 });
@@ -300,14 +301,14 @@ public final class ClassicMembership implements ConsumerMembership {
             return;
         }
         switch (error) {
-            case REBALANCE_IN_PROGRESS -> rejoin("others come or go");
+            case REBALANCE_IN_PROGRESS -> rejoin("the group is rebalancing");
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> {
                 resetGeneration(error);
-                rejoin("it was not a member any more");
+                rejoin("the membership was lost");
             }
             default -> {
-                if (toException(error) instanceof ClientException refusal) {
-                    onFatalError.accept(refusal);
+                if (toException(error) instanceof ClientException rejection) {
+                    onFatalError.accept(rejection);
                 }
             }
         }
@@ -344,27 +345,27 @@ public final class ClassicMembership implements ConsumerMembership {
      * up after {@link #MEMBER_ID_TIMEOUT}.
      */
     private CompletionStage<Void> awaitMemberId() {
-        CompletableFuture<Void> answered = joinCompleted;
-        if (config.instanceId() != null || !identity.memberId().isEmpty() || answered.isDone()) {
+        CompletableFuture<Void> completed = joinCompleted;
+        if (config.instanceId() != null || !identity.memberId().isEmpty() || completed.isDone()) {
             return CompletableFuture.completedFuture(null);
         }
-        Scheduler.Timer late = loop.schedule(MEMBER_ID_TIMEOUT, () -> answered.complete(null));
-        return answered.thenRun(late::cancel);
+        Scheduler.Timer late = loop.schedule(MEMBER_ID_TIMEOUT, () -> completed.complete(null));
+        return completed.thenRun(late::cancel);
     }
 
     /** Never fails. If the request is lost, the session timeout removes the member. */
     private CompletionStage<Void> sendLeaveGroup() {
-        CompletableFuture<Void> gone = new CompletableFuture<>();
+        CompletableFuture<Void> revoked = new CompletableFuture<>();
         ClientLoop.whenDone(requests.leave(identity), (error, failure) -> {
             if (error != ErrorCode.NONE) {
                 LOG.log(
                         System.Logger.Level.DEBUG,
-                        "Group {0} was not told that a member left: {1}",
+                        "Failed to leave group {0}: {1}",
                         config.id(),
                         failure == null ? error : failure);
             }
-            gone.complete(null);
+            revoked.complete(null);
         });
-        return gone;
+        return revoked;
     }
 }

@@ -43,16 +43,16 @@ final class GroupLeader {
 
     /** Completes when the cluster has described each topic or returned an error for it. */
     private CompletionStage<Void> awaitMetadata(Set<String> topics) {
-        CompletableFuture<Void> told = new CompletableFuture<>();
+        CompletableFuture<Void> resolved = new CompletableFuture<>();
         Runnable check = () -> {
             // Look up all topics without short-circuiting, so that one request covers them.
             if (topics.stream().filter(cluster::isResolved).count() == topics.size()) {
-                told.complete(null);
+                resolved.complete(null);
             }
         };
         cluster.addListener(check);
         check.run();
-        return told.thenRun(() -> cluster.removeListener(check));
+        return resolved.thenRun(() -> cluster.removeListener(check));
     }
 
     /** A topic that does not exist has 0 partitions. */

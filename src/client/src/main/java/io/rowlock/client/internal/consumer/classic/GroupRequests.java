@@ -40,20 +40,20 @@ public final class GroupRequests {
     private final ConnectionTag joinTag;
 
     /**
-     * @param lane for requests that get a prompt response
-     * @param joining for JoinGroup and SyncGroup, which wait for the other members
+     * @param tag for requests that get a prompt response
+     * @param joinTag for JoinGroup and SyncGroup, which wait for the other members
      */
     public GroupRequests(
             GroupConfig config,
             CoordinatorClient coordinator,
             ClientConfig client,
-            ConnectionTag lane,
-            ConnectionTag joining) {
+            ConnectionTag tag,
+            ConnectionTag joinTag) {
         this.config = config;
         this.coordinator = coordinator;
         this.client = client;
-        this.tag = lane;
-        this.joinTag = joining;
+        this.tag = tag;
+        this.joinTag = joinTag;
     }
 
     /** @param owned the partitions that the member keeps during the rebalance */
@@ -81,9 +81,9 @@ public final class GroupRequests {
         return limit.compareTo(client.requestTimeout()) > 0 ? limit : client.requestTimeout();
     }
 
-    /** @param shares the partitions of each member; empty unless this member is the leader */
+    /** @param assignments the partitions of each member; empty unless this member is the leader */
     CompletionStage<SyncGroupResponse> sync(
-            Identity identity, Assignor assignor, Map<String, Set<TopicPartition>> shares) {
+            Identity identity, Assignor assignor, Map<String, Set<TopicPartition>> assignments) {
         SyncGroupRequest request = new SyncGroupRequest()
                 .setGroupId(config.id())
                 .setGenerationId(identity.generation())
@@ -91,10 +91,10 @@ public final class GroupRequests {
                 .setGroupInstanceId(identity.instanceId())
                 .setProtocolType(ConsumerProtocol.TYPE)
                 .setProtocolName(ApiAccess.get().protocolName(assignor))
-                .setAssignments(shares.entrySet().stream()
-                        .map(share -> new SyncGroupRequestAssignment()
-                                .setMemberId(share.getKey())
-                                .setAssignment(ConsumerProtocol.assignment(share.getValue())))
+                .setAssignments(assignments.entrySet().stream()
+                        .map(member -> new SyncGroupRequestAssignment()
+                                .setMemberId(member.getKey())
+                                .setAssignment(ConsumerProtocol.assignment(member.getValue())))
                         .toList());
         return coordinator.send(ClientApi.SYNC_GROUP, request, SyncGroupResponse.class, joinTimeout(), joinTag);
     }
@@ -107,7 +107,7 @@ public final class GroupRequests {
                 .setGroupInstanceId(identity.instanceId());
         return coordinator
                 .send(ClientApi.HEARTBEAT, request, HeartbeatResponse.class, client.requestTimeout(), tag)
-                .thenApply(answer -> ErrorCode.forCode(answer.errorCode()));
+                .thenApply(response -> ErrorCode.forCode(response.errorCode()));
     }
 
     CompletionStage<ErrorCode> leave(Identity identity) {
@@ -117,7 +117,7 @@ public final class GroupRequests {
                         new MemberIdentity().setMemberId(identity.memberId()).setReason("the consumer is closed")));
         return coordinator
                 .send(ClientApi.LEAVE_GROUP, request, LeaveGroupResponse.class, client.requestTimeout(), tag)
-                .thenApply(answer -> ErrorCode.forCode(answer.errorCode()));
+                .thenApply(response -> ErrorCode.forCode(response.errorCode()));
     }
 
     /** See {@link CoordinatorClient#toException}. */

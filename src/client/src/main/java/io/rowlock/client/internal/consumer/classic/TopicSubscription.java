@@ -32,17 +32,21 @@ final class TopicSubscription {
     private boolean closed;
 
     /**
-     * @param changed runs when the topics are first known and whenever they change; never within a method of this class
+     * @param onChange runs when the topics are first known and whenever they change; never within a method of this class
      */
     TopicSubscription(
-            Subscription subscription, ClientConfig config, ClientMetadata cluster, ClientLoop loop, Runnable changed) {
+            Subscription subscription,
+            ClientConfig config,
+            ClientMetadata cluster,
+            ClientLoop loop,
+            Runnable onChange) {
         this.subscription = subscription;
         this.cluster = cluster;
         this.loop = loop;
         this.catalog = new TopicCatalog(config, cluster);
         this.interval = config.metadataAgeMax();
         this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
-        this.onChange = changed;
+        this.onChange = onChange;
     }
 
     void start() {

@@ -9,7 +9,7 @@ import net.jqwik.api.constraints.Size;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.utils.Utils;
 
-/** Kafka's own client is the judge: a key that went elsewhere would lose its order. */
+/** Checks the partitioner against Kafka's client. A key in another partition would lose its order. */
 class PartitionerTest {
 
     @Property(seed = "1")

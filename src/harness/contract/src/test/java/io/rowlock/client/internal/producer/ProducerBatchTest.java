@@ -21,7 +21,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 
-/** What Kafka's own classes read in a batch is what was to be sent. */
+/** Checks that Kafka's own classes decode a batch to the original records. */
 class ProducerBatchTest {
 
     private static final ProducerIdAndEpoch PRODUCER = new ProducerIdAndEpoch(4711, (short) 3);
@@ -46,7 +46,7 @@ class ProducerBatchTest {
     }
 
     @Property(seed = "1", tries = 200)
-    void kafkaReadsWhatWasToBeSent(
+    void kafkaDecodesTheOriginalRecords(
             @ForAll("records") List<OutgoingRecord> records, @ForAll CompressionType compression) {
         List<PendingRecord> pending =
                 records.stream().map(record -> new PendingRecord(record, 0, 0)).toList();

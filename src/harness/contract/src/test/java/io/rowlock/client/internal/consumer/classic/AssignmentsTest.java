@@ -23,7 +23,7 @@ import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 
-/** How groups divide their partitions, with Kafka's own classes as judges. */
+/** Checks the assignors against Kafka's own classes. */
 class AssignmentsTest {
 
     private static final List<String> TOPICS = List.of("a", "b", "c");
@@ -74,9 +74,9 @@ class AssignmentsTest {
         return ours;
     }
 
-    /** Members come and go; after each change the group rebalances until nobody has anything to give up. */
+    /** Members join and leave. After each change, the group rebalances until no partition is left to revoke. */
     @Property(seed = "1", tries = 300)
-    void nobodyHasWhatAnotherHasAndAllIsSharedInTheEnd(@ForAll Random random) {
+    void noPartitionHasTwoOwnersAndAllAreEventuallyAssigned(@ForAll Random random) {
         drawPartitions(random);
         List<MemberSubscription> members = new ArrayList<>(members(random, 1 + random.nextInt(5)));
         for (int change = 0; change < 5; change++) {
