@@ -6,8 +6,11 @@ import io.rowlock.broker.api.DisconnectWhenIsolated;
 import io.rowlock.broker.api.InitProducerIdHandler;
 import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
 import io.rowlock.broker.api.ProducerIdAllocator;
+import io.rowlock.broker.api.cluster.UnregisterBrokerHandler;
+import io.rowlock.broker.api.cluster.UpdateFeaturesHandler;
 import io.rowlock.broker.api.configs.AlterConfigsHandler;
 import io.rowlock.broker.api.configs.ConfigAlterer;
 import io.rowlock.broker.api.configs.DescribeConfigsHandler;
@@ -128,7 +131,7 @@ final class ServedApis {
         serveGroups();
         serveReplicas();
         serveFollowers();
-        return apis.build(clusterId, config.nodeId());
+        return apis.build(clusterId, config.nodeId(), image);
     }
 
     private void serveClientApi(ApiKey key, ApiHandler<?, ?> handler) {
@@ -172,6 +175,9 @@ final class ServedApis {
         serveDiscoveryApi(
                 ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(image, config.settings()));
         serveDiscoveryApi(ApiKey.DESCRIBE_CLUSTER, new DescribeClusterHandler(image, config.nodeId()));
+        MetadataUpdates updates = new MetadataUpdates(this::applied);
+        serveClientApi(ApiKey.UPDATE_FEATURES, new UpdateFeaturesHandler(stores.metadata(), updates));
+        serveClientApi(ApiKey.UNREGISTER_BROKER, new UnregisterBrokerHandler(stores.metadata(), updates));
     }
 
     private void serveTopics() {

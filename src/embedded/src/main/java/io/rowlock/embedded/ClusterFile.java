@@ -1,6 +1,7 @@
 package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
@@ -14,6 +15,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,6 +87,20 @@ final class ClusterFile {
         }
         SnapshotFile.write(out, image.brokerOverrides().allNodes());
         SnapshotFile.write(out, image.brokerOverrides().ofNode(BrokerRuntime.NODE_ID));
+        for (String kind : image.entries().kinds()) {
+            for (var row : image.entries().rows(kind).entrySet()) {
+                out.writeUTF(kind);
+                writeStrings(out, row.getKey());
+                writeStrings(out, row.getValue());
+            }
+        }
+    }
+
+    private static void writeStrings(DataOutputStream out, List<String> strings) throws IOException {
+        out.writeInt(strings.size());
+        for (String string : strings) {
+            out.writeUTF(string);
+        }
     }
 
     private static MetadataImage image(DataInputStream in) throws IOException {
@@ -103,7 +119,24 @@ final class ClusterFile {
                 .withAllNodes(SnapshotFile.readStringMap(in))
                 .withNode(BrokerRuntime.NODE_ID, SnapshotFile.readStringMap(in));
         return MetadataImage.EMPTY.apply(
-                new MetadataDelta(version, true, clusterId, nodes, topics, Set.of(), overrides));
+                new MetadataDelta(version, true, clusterId, nodes, topics, Set.of(), Map.of(), overrides, entries(in)));
+    }
+
+    /** Entries fill the rest of the file. A file of release d81aebf ends before them. */
+    private static MetadataEntries entries(DataInputStream in) throws IOException {
+        Map<String, Map<List<String>, List<String>>> byKind = new HashMap<>();
+        while (in.available() > 0) {
+            byKind.computeIfAbsent(in.readUTF(), kind -> new HashMap<>()).put(readStrings(in), readStrings(in));
+        }
+        return MetadataEntries.of(byKind);
+    }
+
+    private static List<String> readStrings(DataInputStream in) throws IOException {
+        List<String> strings = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            strings.add(in.readUTF());
+        }
+        return List.copyOf(strings);
     }
 
     private static TopicInfo topic(DataInputStream in) throws IOException {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,11 +86,11 @@ public final class ApiTable {
         }
 
         /** The table, with ApiVersions, which every listener serves, of the node with this identity. */
-        public ApiTable build(String clusterId, int nodeId) {
+        public ApiTable build(String clusterId, int nodeId, Supplier<MetadataImage> image) {
             Map<ListenerKind, @Nullable ServedApi[]> byId = new EnumMap<>(ListenerKind.class);
             for (ListenerKind kind : ListenerKind.values()) {
                 TreeMap<Integer, ServedApi> served = new TreeMap<>(Objects.requireNonNull(declared.get(kind)));
-                ApiVersionsHandler versions = new ApiVersionsHandler(clusterId, nodeId, served.values());
+                ApiVersionsHandler versions = new ApiVersionsHandler(clusterId, nodeId, image, served.values());
                 served.put((int) ApiKey.API_VERSIONS.id(), versions.api());
                 @Nullable ServedApi[] all = new ServedApi[served.lastKey() + 1];
                 served.forEach((id, api) -> all[id] = api);

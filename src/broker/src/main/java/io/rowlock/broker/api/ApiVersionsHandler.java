@@ -1,5 +1,7 @@
 package io.rowlock.broker.api;
 
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
@@ -11,30 +13,32 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/**
- * ApiVersions, versions 0 to 5: what this listener serves. No features are listed, supported or finalized: without {@code
- * transaction.version} clients stay with the first protocol of transactions, without {@code group.version} with the
- * classic groups.
- */
+/** ApiVersions, versions 0 to 5: the APIs of this listener, the features of this node, and the cluster's feature levels. */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, ApiVersionsResponse> {
     /** Since this version a client names its software (KIP-511). */
     private static final int SOFTWARE_VERSION = 3;
     /** Since this version a client says which node it believes to speak to (KIP-1242). */
     private static final int IDENTITY_VERSION = 5;
 
+    /** Older clients fail on a supported feature whose lowest level is 0 (KAFKA-17011). */
+    private static final int LEVEL_ZERO_VERSION = 4;
+
     private static final int NO_NODE = -1;
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private final String clusterId;
     private final int nodeId;
+    private final Supplier<MetadataImage> image;
     private final List<ApiVersion> versions;
 
     /** For the node of that identity, which serves {@code others} and this. */
-    ApiVersionsHandler(String clusterId, int nodeId, Collection<ServedApi> others) {
+    ApiVersionsHandler(String clusterId, int nodeId, Supplier<MetadataImage> image, Collection<ServedApi> others) {
         this.clusterId = clusterId;
         this.nodeId = nodeId;
+        this.image = image;
         List<ApiVersion> all = new ArrayList<>();
         others.forEach(api -> all.add(version(api)));
         all.add(version(api()));
@@ -55,7 +59,28 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     public void handle(RequestContext context, ApiVersionsRequest request, Consumer<ApiVersionsResponse> reply) {
         ErrorCode error = check(context.apiVersion(), request);
         ApiVersionsResponse response = new ApiVersionsResponse().setErrorCode(error.code());
-        reply.accept(error == ErrorCode.NONE ? response.setApiKeys(versions) : response);
+        if (error == ErrorCode.NONE) {
+            addFeatures(response.setApiKeys(versions), context.apiVersion());
+        }
+        reply.accept(response);
+    }
+
+    private void addFeatures(ApiVersionsResponse response, int version) {
+        if (version >= LEVEL_ZERO_VERSION) {
+            response.setSupportedFeatures(FeatureLevels.SUPPORTED.byName().entrySet().stream()
+                    .map(feature -> new ApiVersionsResponse.SupportedFeatureKey()
+                            .setName(feature.getKey())
+                            .setMaxVersion(feature.getValue().shortValue()))
+                    .toList());
+        }
+        MetadataImage current = image.get();
+        response.setFinalizedFeaturesEpoch(current.version())
+                .setFinalizedFeatures(FeatureLevels.finalizedIn(current).byName().entrySet().stream()
+                        .map(feature -> new ApiVersionsResponse.FinalizedFeatureKey()
+                                .setName(feature.getKey())
+                                .setMinVersionLevel(feature.getValue().shortValue())
+                                .setMaxVersionLevel(feature.getValue().shortValue()))
+                        .toList());
     }
 
     private ErrorCode check(int version, ApiVersionsRequest request) {

@@ -12,9 +12,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Kafka's topic settings for features that Rowlock does not have. MirrorMaker 2 and other tools copy them from topic to topic, so they are
- * accepted unless they turn the feature on. They are never stored: a node of the previous release stops serving a topic that has a
- * setting it does not know.
+ * Kafka's topic configs for features that Rowlock does not have. MirrorMaker 2 and other tools copy them between topics, so they are
+ * accepted unless they turn the feature on.
  */
 public final class InactiveTopicConfigs {
 
@@ -62,18 +61,19 @@ public final class InactiveTopicConfigs {
     }
 
     /**
-     * Returns the settings to store for a topic. Logs a warning for the first value of each setting that differs from its default.
+     * Returns the configs to store for a topic. Logs a warning for the first value of each inactive config that differs from its default.
      *
      * @param accepted in canonical form
+     * @param knownToAllNodes false drops the inactive configs, because release d81aebf stops serving a topic that has one
      */
-    public static Map<String, String> removeFrom(Map<String, String> accepted) {
+    public static Map<String, String> toStore(Map<String, String> accepted, boolean knownToAllNodes) {
         Map<String, String> stored = new TreeMap<>(accepted);
         for (Setting setting : ALL) {
-            String value = stored.remove(setting.name());
+            String value = knownToAllNodes ? stored.get(setting.name()) : stored.remove(setting.name());
             if (value != null && !value.equals(setting.defaultValue()) && WARNED.add(setting.name())) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "Topic setting {0}={1} has no effect and is not stored: {2}",
+                        "Topic config {0}={1} has no effect: {2}",
                         setting.name(),
                         value,
                         setting.limitation());

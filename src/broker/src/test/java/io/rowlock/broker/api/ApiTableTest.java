@@ -3,6 +3,7 @@ package io.rowlock.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class ApiTableTest {
     void whatNodesSayToEachOtherIsNotForClients(ApiKey key) {
         ApiTable.Builder table = new ApiTable.Builder();
         assertThatThrownBy(() -> table.serve(key, NONE, ListenerKind.CLIENT)).hasMessageContaining("not for clients");
-        ApiTable peers = table.serve(key, NONE, ListenerKind.PEER).build("cluster", 1);
+        ApiTable peers = table.serve(key, NONE, ListenerKind.PEER).build("cluster", 1, () -> MetadataImage.EMPTY);
         assertThat(peers.find(ListenerKind.PEER, key.id())).isNotNull();
         assertThat(peers.find(ListenerKind.CLIENT, key.id())).isNull();
     }
@@ -54,7 +55,7 @@ class ApiTableTest {
                 builder.serve(key, NONE, ListenerKind.PEER);
             }
         }
-        ApiTable table = builder.build("cluster", 1);
+        ApiTable table = builder.build("cluster", 1, () -> MetadataImage.EMPTY);
         assertThat(table.served(ListenerKind.CLIENT)).extracting(ServedApi::key).containsExactly(ApiKey.API_VERSIONS);
         assertThat(table.served(ListenerKind.PEER)).extracting(ServedApi::key).containsExactly(ApiKey.values());
         for (ServedApi api : table.served(ListenerKind.PEER)) {
@@ -67,7 +68,7 @@ class ApiTableTest {
 
     @Test
     void idsThatAreNotServedAreNotFound() {
-        ApiTable table = new ApiTable.Builder().build("cluster", 1);
+        ApiTable table = new ApiTable.Builder().build("cluster", 1, () -> MetadataImage.EMPTY);
         for (int id : new int[] {-1, Short.MIN_VALUE, 0, 17, 19, 95, Short.MAX_VALUE}) {
             assertThat(table.find(ListenerKind.CLIENT, id)).isNull();
         }

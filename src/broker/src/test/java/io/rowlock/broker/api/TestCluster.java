@@ -3,7 +3,9 @@ package io.rowlock.broker.api;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -11,6 +13,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.AddPartitionsResult;
 import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
@@ -40,6 +43,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A cluster's metadata as one node follows it, with time that stands still and a store that can be disturbed. */
@@ -50,9 +54,16 @@ public final class TestCluster {
     public final Store store = new Store(new InMemoryMetadataStore(time, random));
     public final MetadataCache metadata = new MetadataCache(store, time, time, Duration.ofMillis(100));
     private final Map<Integer, Long> brokerEpochs = new HashMap<>();
+    private final NodeFeatures features;
 
     /** A cluster of node 1 with listeners {@code client} and {@code peer}. */
     public TestCluster() {
+        this(NodeFeatures.DEFAULT);
+    }
+
+    /** The same, with nodes that declare these features. */
+    public TestCluster(NodeFeatures features) {
+        this.features = features;
         metadata.start();
         join(1, "client", "peer");
     }
@@ -63,8 +74,9 @@ public final class TestCluster {
         for (int i = 0; i < listeners.length; i++) {
             endpoints.put(listeners[i], new Endpoint("node" + id, 9092 + i, "PLAINTEXT"));
         }
-        NodeRegistration node =
-                new NodeRegistration(id, new UUID(id, id), "rack" + id, endpoints, Duration.ofSeconds(6));
+        NodeRegistration node = new NodeRegistration(
+                        id, new UUID(id, id), "rack" + id, endpoints, Duration.ofSeconds(6))
+                .with(features);
         Registered registered =
                 (Registered) store.register(node).toCompletableFuture().join();
         brokerEpochs.put(id, registered.brokerEpoch());
@@ -235,6 +247,11 @@ public final class TestCluster {
         @Override
         public CompletionStage<List<AddPartitionsResult>> addPartitions(List<NewPartitions> additions) {
             return through(() -> store.addPartitions(additions));
+        }
+
+        @Override
+        public <T> CompletionStage<Committed<T>> updateEntries(Function<EntryEditor, T> rule) {
+            return through(() -> store.updateEntries(rule));
         }
 
         /** Lets held questions through, and the line is whole again. */

@@ -5,6 +5,7 @@ import static io.rowlock.broker.cluster.store.MetadataStoreContract.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
@@ -228,8 +229,8 @@ class MetadataCacheTest {
                         }
                         asked[0] = true;
                         Map<UUID, List<PartitionInfo>> partitions = Map.of(new UUID(9, 9), List.of(unheardOf));
-                        return CompletableFuture.completedFuture(
-                                new MetadataDelta(1, false, "c", List.of(), List.of(), Set.of(), partitions, null));
+                        return CompletableFuture.completedFuture(new MetadataDelta(
+                                1, false, "c", List.of(), List.of(), Set.of(), partitions, null, MetadataEntries.NONE));
                     }
                 },
                 time,

@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.BrokerEpochFile;
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
@@ -127,10 +128,8 @@ final class SimBrokerProcess {
                         Map.of(
                                 "client", new Endpoint(node.machine(), SimWorld.CLIENT_PORT, "PLAINTEXT"),
                                 "peer", new Endpoint(node.machine(), SimWorld.PEER_PORT, "PLAINTEXT")),
-                        SimWorld.LEASE_TTL,
-                        lacking.all(),
-                        lacking.topics())
-                .withMissingLogs(directory.missingLogs());
+                        SimWorld.LEASE_TTL)
+                .with(DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()));
     }
 
     private void joined(RegistrationResult.Registered first) {

@@ -9,6 +9,8 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
@@ -111,7 +113,7 @@ class KafkaListenerTest {
                 .serve(ApiKey.FETCH, this::fetching, ListenerKind.CLIENT)
                 .serve(ApiKey.METADATA, this::metadata, ListenerKind.CLIENT)
                 .serve(ApiKey.WRITE_TXN_MARKERS, this::never, ListenerKind.PEER)
-                .build(CLUSTER, NODE);
+                .build(CLUSTER, NODE, () -> MetadataImage.EMPTY);
         return new KafkaListener(
                 vertx,
                 "client",
@@ -177,8 +179,7 @@ class KafkaListenerTest {
         try (RawClient client = new RawClient(port)) {
             ApiVersionsResponse response = ask(client, version, versions());
             assertThat(response.errorCode()).isZero();
-            assertThat(response.finalizedFeatures()).isEmpty();
-            assertThat(response.finalizedFeaturesEpoch()).isEqualTo(-1);
+            assertThat(response.supportedFeatures()).hasSize(version >= 4 ? Feature.values().length : 0);
             assertThat(response.apiKeys())
                     .containsExactly(
                             range(ApiKey.PRODUCE, 0, 13),
@@ -459,7 +460,7 @@ class KafkaListenerTest {
                 ListenerKind.CLIENT,
                 new TcpServer.Settings("127.0.0.1", port, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
-                new ApiTable.Builder().build(CLUSTER, NODE),
+                new ApiTable.Builder().build(CLUSTER, NODE, () -> MetadataImage.EMPTY),
                 new RequestMetrics(CLOCK));
         assertThatThrownBy(() -> second.start().toCompletableFuture().get())
                 .hasCauseInstanceOf(ListenException.class)

@@ -6,6 +6,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
@@ -51,7 +52,7 @@ class RequestMetricsTest {
                         ConnectionLimits.defaults(), new MemoryBudget(1 << 22), PooledByteBufAllocator.DEFAULT, log),
                 new ApiTable.Builder()
                         .serve(ApiKey.FETCH, this::fetch, ListenerKind.CLIENT)
-                        .build("AAAAAAAAAAAAAAAAAAAAAQ", 1),
+                        .build("AAAAAAAAAAAAAAAAAAAAAQ", 1, () -> MetadataImage.EMPTY),
                 figures);
     }
 

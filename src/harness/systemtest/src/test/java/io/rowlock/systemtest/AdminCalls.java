@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.wait.Wait;
@@ -14,6 +15,8 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListStreamsGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -35,9 +38,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 
@@ -301,10 +306,22 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
                 .satisfies(node -> assertThat(node.host() + ":" + node.port()).isEqualTo(server.bootstrap()));
     }
 
-    /** Without transactions and the newer groups there is no feature with a level. */
     void describeFeatures() {
-        assertThat(Clients.get(admin.describeFeatures().featureMetadata()).finalizedFeatures())
-                .satisfies(features -> assertThat(features.isEmpty()).isEqualTo(Target.current() == Target.ROWLOCK));
+        FeatureMetadata features = Clients.get(admin.describeFeatures().featureMetadata());
+        assertThat(features.finalizedFeatures()).isNotEmpty();
+        assertThat(features.supportedFeatures().keySet())
+                .containsAll(features.finalizedFeatures().keySet());
+    }
+
+    void updateFeatures() {
+        var unknown = Map.of("unknown.version", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE));
+        assertThatThrownBy(() -> admin.updateFeatures(unknown).all().get())
+                .hasCauseInstanceOf(InvalidUpdateVersionException.class);
+    }
+
+    void unregisterBroker() {
+        assertThatThrownBy(() -> admin.unregisterBroker(4711).all().get())
+                .hasCauseInstanceOf(BrokerIdNotRegisteredException.class);
     }
 
     void metrics() {

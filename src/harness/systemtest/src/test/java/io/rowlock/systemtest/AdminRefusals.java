@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -104,7 +103,7 @@ final class AdminRefusals {
             (admin, at) ->
                     List.of(admin.describeClientQuotas(ClientQuotaFilter.all()).entities()));
 
-    /** There is no quorum of controllers, and no feature level to raise. */
+    /** There is no quorum of controllers. */
     private static final Map<String, Call> CONTROLLERS = Map.of(
             "addRaftVoter",
             (admin, at) -> List.of(admin.addRaftVoter(
@@ -114,15 +113,8 @@ final class AdminRefusals {
             (admin, at) -> List.of(admin.describeMetadataQuorum().quorumInfo()),
             "removeRaftVoter",
             (admin, at) -> List.of(admin.removeRaftVoter(2, Uuid.randomUuid()).all()),
-            "unregisterBroker",
-            (admin, at) -> List.of(admin.unregisterBroker(2).all()),
             "unregisterController",
-            (admin, at) -> List.of(admin.unregisterController(2).all()),
-            "updateFeatures",
-            (admin, at) -> admin.updateFeatures(
-                            Map.of("group.version", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE)))
-                    .values()
-                    .values());
+            (admin, at) -> List.of(admin.unregisterController(2).all()));
 
     private AdminRefusals() {}
 

@@ -64,8 +64,6 @@ final class NotServedApis {
                     "there is no quorum of controllers: metadata lives in PostgreSQL",
                     List.of(
                             ApiKeys.DESCRIBE_QUORUM,
-                            ApiKeys.UPDATE_FEATURES,
-                            ApiKeys.UNREGISTER_BROKER,
                             ApiKeys.UNREGISTER_CONTROLLER,
                             ApiKeys.ADD_RAFT_VOTER,
                             ApiKeys.REMOVE_RAFT_VOTER)),

@@ -2,6 +2,8 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.release.ReleasedNode;
 import io.rowlock.testkit.project.ProjectLayout;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @LongTier
 class RollingUpgradeTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));
+    private static final String FEATURE = "rowlock.topic.config.version=1";
     private static final Map<String, String> TOPIC_SETTINGS = Map.of("min.insync.replicas", "2");
 
     @RegisterExtension
@@ -50,9 +53,53 @@ class RollingUpgradeTest {
             useTopicCreatedAt(1);
 
             restart(3, current, work);
+            assertThat(featureLevels()).isEmpty();
+            assertThat(upgradeFeature()).contains("Nodes [1] do not support it");
+
+            cluster.node(1).set("rowlock.feature-upgrade", "manual");
             restart(1, current, work);
+            assertThat(featureLevels()).isEmpty();
+            assertThat(upgradeFeature()).contains("was upgraded to 1");
+            assertThat(featureLevels()).containsExactly(FEATURE);
+
+            assertRollbackIsRejected(2);
+            start(2, current, work);
             work.finish();
         }
+    }
+
+    private void assertRollbackIsRejected(int id) {
+        RowlockProcess node = cluster.node(id);
+        assertThat(node.stop()).isEqualTo(143);
+        node.useJar(released);
+        CommandResult result = node.run();
+        assertThat(result.exitCode()).isEqualTo(4);
+        assertThat(result.out() + result.err())
+                .contains("Node " + id + " runs a release that does not support", FEATURE);
+        assertThat(KafkaTool.run(
+                                "org.apache.kafka.tools.ClusterTool",
+                                "unregister",
+                                "--id",
+                                "" + id,
+                                "--bootstrap-server",
+                                cluster.bootstrap())
+                        .out())
+                .contains("Broker " + id + " is no longer registered");
+    }
+
+    private static String upgradeFeature() {
+        CommandResult result = KafkaTool.run(
+                "org.apache.kafka.tools.FeatureCommand",
+                "--bootstrap-server",
+                cluster.bootstrap(),
+                "upgrade",
+                "--feature",
+                FEATURE);
+        return result.out() + result.err();
+    }
+
+    private static List<String> featureLevels() {
+        return cluster.queryText("SELECT feature || '=' || level FROM rowlock.v_features");
     }
 
     private static List<String> historyTables() {

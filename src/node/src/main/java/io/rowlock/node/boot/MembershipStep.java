@@ -1,8 +1,11 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.BrokerEpochFile;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NodeRegistration;
@@ -63,8 +66,16 @@ final class MembershipStep implements Step {
     public void start() throws InterruptedException, IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                if (await(membership.join(), LIMIT) instanceof RegistrationResult.HeldByOther other) {
+                RegistrationResult result = await(membership.join(), LIMIT);
+                if (result instanceof RegistrationResult.HeldByOther other) {
                     throw heldByOther(other);
+                }
+                if (result instanceof RegistrationResult.UnsupportedFeatures unsupported) {
+                    throw new StartupException(
+                            ExitCode.DATABASE,
+                            "This release does not support the cluster's feature levels "
+                                    + unsupported.levels().byName()
+                                    + ". Start the node with the release that the other nodes run.");
                 }
                 directory.markLossReported();
                 new DirectoryOwner(membership.registered().clusterId(), settings.nodeId(), directory.id())
@@ -104,14 +115,13 @@ final class MembershipStep implements Step {
             endpoints.put(one.name(), one.advertised());
         }
         return new NodeRegistration(
-                        settings.nodeId(),
-                        directory.id(),
-                        settings.rack(),
-                        endpoints,
-                        settings.leaseTtl(),
-                        lacking.all(),
-                        lacking.topics())
-                .withMissingLogs(directory.missingLogs());
+                settings.nodeId(),
+                directory.id(),
+                settings.rack(),
+                endpoints,
+                settings.leaseTtl(),
+                new NodeFeatures(FeatureLevels.SUPPORTED, settings.featureUpgrade()),
+                DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()));
     }
 
     static <T> T await(CompletionStage<T> stage, Duration limit) throws InterruptedException {

@@ -18,4 +18,8 @@ public interface NodeConfig {
 
     /** The failure domain, if any. */
     Optional<String> rack();
+
+    /** {@code auto} or {@code manual}. */
+    @WithDefault("auto")
+    String featureUpgrade();
 }

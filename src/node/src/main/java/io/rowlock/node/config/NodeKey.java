@@ -44,6 +44,11 @@ public record NodeKey(String name, String defaultValue, String description) {
                     "6s",
                     "How long the node may be silent before others take its place, from 2s to 5m."),
             new NodeKey(
+                    "rowlock.feature-upgrade",
+                    "auto",
+                    "auto raises the feature levels once all nodes support them. manual holds them back for the whole"
+                            + " cluster, so that an upgrade can be rolled back."),
+            new NodeKey(
                     "rowlock.health.stuck-after",
                     "60s",
                     "How long a thread that others wait for may hang before the node says that only a restart helps, from 1s to"

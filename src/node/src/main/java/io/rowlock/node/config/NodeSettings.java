@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemLimits;
@@ -31,6 +32,7 @@ public record NodeSettings(
         @Nullable String rack,
         List<ListenerSettings> listeners,
         Duration leaseTtl,
+        FeatureUpgrade featureUpgrade,
         Duration stuckAfter,
         Durability durability,
         int openFiles,
@@ -95,6 +97,7 @@ public record NodeSettings(
                         .orElse(null),
                 listeners,
                 ValueParser.duration("rowlock.lease.ttl", lease.ttl(), SHORTEST_TTL, LONGEST_TTL),
+                ValueParser.oneOf("rowlock.feature-upgrade", node.featureUpgrade(), FeatureUpgrade.class),
                 ValueParser.duration(
                         "rowlock.health.stuck-after", health.stuckAfter(), Duration.ofSeconds(1), Duration.ofHours(1)),
                 ValueParser.oneOf("rowlock.log.durability", log.durability(), Durability.class),

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ChangeReader {
 
     private static final String CHANGES = """
-            SELECT nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs
+            SELECT nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs, entry_kinds
             FROM rowlock.change
             WHERE version > ? AND version <= ?
             """;
@@ -32,6 +32,7 @@ final class ChangeReader {
         /** Partitions changed in too many topics to list. */
         private boolean manyPartitions;
 
+        private final Set<String> entryKinds = new HashSet<>();
         private boolean brokerConfigs;
         /** Too many topics changed to list. Only deletions are listed. */
         private boolean everything;
@@ -68,7 +69,9 @@ final class ChangeReader {
                     ImageRows.nodes(sql, null),
                     ImageRows.topics(sql, null),
                     changes == null ? Set.of() : changes.deleted,
-                    ConfigRows.brokerConfigs(sql));
+                    Map.of(),
+                    ConfigRows.brokerConfigs(sql),
+                    EntryRows.read(sql, EntryRows.kinds(sql)));
         }
         return new MetadataDelta(
                 cluster.version(),
@@ -78,7 +81,8 @@ final class ChangeReader {
                 ImageRows.topics(sql, changes.topics),
                 changes.deleted,
                 partitions(sql, since, changes),
-                changes.brokerConfigs ? ConfigRows.brokerConfigs(sql) : null);
+                changes.brokerConfigs ? ConfigRows.brokerConfigs(sql) : null,
+                EntryRows.read(sql, changes.entryKinds));
     }
 
     /** The changed partitions of the topics that are not read in full. */
@@ -107,6 +111,7 @@ final class ChangeReader {
                     changes.manyPartitions |= row.getBoolean(5);
                     changes.everything |= row.getBoolean(6);
                     changes.brokerConfigs |= row.getBoolean(7);
+                    addAll(changes.entryKinds, row.getArray(8), String.class);
                     return true;
                 },
                 since,

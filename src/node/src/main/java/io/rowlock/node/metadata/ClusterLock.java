@@ -45,8 +45,9 @@ final class ClusterLock {
 
     private static final String RECORD_CHANGE = """
             INSERT INTO rowlock.change (
-                version, nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                version, nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs,
+                entry_kinds)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
             """;
 
     private static final String FORGET_CHANGES = "DELETE FROM rowlock.change WHERE version <= ?";
@@ -88,7 +89,7 @@ final class ClusterLock {
 
     private static void raiseVersion(Sql sql, MetadataTransaction tx) {
         ChangeSummary changed = tx.summary();
-        boolean everything = changed.topics().size() > TOPICS_LISTED;
+        boolean everything = changed.everything() || changed.topics().size() > TOPICS_LISTED;
         boolean manyPartitions = changed.partitions().size() > TOPICS_LISTED;
         sql.update(RAISE_VERSION, tx.version(), tx.lastBrokerEpoch());
         sql.update(
@@ -101,7 +102,8 @@ final class ClusterLock {
                         "uuid", manyPartitions ? Set.of() : changed.partitions().keySet()),
                 manyPartitions,
                 everything,
-                changed.brokerConfigs());
+                changed.brokerConfigs(),
+                Sql.column("text", changed.entryKinds()));
         sql.update(FORGET_CHANGES, tx.version() - VERSIONS_RETAINED);
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.node.metadata;
 
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -156,6 +157,16 @@ final class PostgresReader implements MetadataReader {
     @Override
     public BrokerOverrides brokerConfigs() {
         return ConfigRows.brokerConfigs(sql);
+    }
+
+    @Override
+    public Set<String> entryKinds() {
+        return EntryRows.kinds(sql);
+    }
+
+    @Override
+    public MetadataEntries entries(Set<String> kinds) {
+        return EntryRows.read(sql, kinds);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rowlock.node.metadata;
 import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.rules.DisplacedReplica;
+import io.rowlock.broker.cluster.rules.MetadataChange;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectoriesReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
@@ -256,5 +257,15 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
     public void write(PartitionsRecovered change) {
         sql.update(
                 END_RECOVERY, PartitionRows.topicIds(change.partitions()), PartitionRows.indexes(change.partitions()));
+    }
+
+    @Override
+    public void write(MetadataChange.NodeUnregistered change) {
+        sql.update("DELETE FROM rowlock.node WHERE node_id = ?", change.nodeId());
+    }
+
+    @Override
+    public void write(MetadataChange.EntriesChanged change) {
+        EntryRows.write(sql, change);
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.node.rebuild;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -9,6 +10,8 @@ import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonGenerator;
 import java.io.ByteArrayInputStream;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * The format of the file {@value #FILE}: topics, replica assignments, topic settings and dynamic broker settings, as JSON.
@@ -39,6 +43,7 @@ final class MetadataSnapshot {
     static boolean isOutdatedBy(MetadataImage previous, MetadataDelta delta) {
         return delta.complete()
                 || delta.brokerOverrides() != null
+                || !delta.entries().isEmpty()
                 || !delta.deletedTopics().isEmpty()
                 || delta.topics().stream().anyMatch(topic -> differs(previous, topic));
     }
@@ -66,11 +71,27 @@ final class MetadataSnapshot {
             writeSettings(json, "clusterSettings", image.brokerOverrides().allNodes());
             json.writeStartObject("nodeSettings");
             image.brokerOverrides().byNode().forEach((node, values) -> writeSettings(json, node.toString(), values));
-            json.writeEnd().writeStartArray("topics");
+            json.writeEnd();
+            writeEntries(json, image.entries());
+            json.writeStartArray("topics");
             image.topics().forEach(topic -> writeTopic(json, topic));
             json.writeEnd().writeEnd();
         }
         return bytes.toByteArray();
+    }
+
+    private static void writeEntries(JsonGenerator json, MetadataEntries entries) {
+        json.writeStartObject("entries");
+        for (String kind : entries.kinds()) {
+            json.writeStartArray(kind);
+            entries.rows(kind)
+                    .forEach((key, value) -> json.writeStartObject()
+                            .write("key", JSON.createArrayBuilder(key).build())
+                            .write("value", JSON.createArrayBuilder(value).build())
+                            .writeEnd());
+            json.writeEnd();
+        }
+        json.writeEnd();
     }
 
     private static void writeTopic(JsonGenerator json, TopicInfo topic) {
@@ -110,11 +131,26 @@ final class MetadataSnapshot {
                     json.getString("clusterId"),
                     json.getJsonNumber("metadataVersion").longValueExact(),
                     json.getJsonArray("topics").getValuesAs(MetadataSnapshot::topic),
-                    new BrokerOverrides(settings(json.getJsonObject("clusterSettings")), byNode));
+                    new BrokerOverrides(settings(json.getJsonObject("clusterSettings")), byNode),
+                    entries(json.getOrDefault("entries", JsonValue.EMPTY_JSON_OBJECT)
+                            .asJsonObject()));
         } catch (RuntimeException e) {
             // JSON-P reports a missing member as NullPointerException, and a wrong type as ClassCastException.
             throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static MetadataEntries entries(JsonObject json) {
+        Map<String, Map<List<String>, List<String>>> byKind = new HashMap<>();
+        json.forEach((kind, rows) -> byKind.put(
+                kind,
+                rows.asJsonArray().getValuesAs(JsonObject.class).stream()
+                        .collect(Collectors.toMap(row -> strings(row, "key"), row -> strings(row, "value")))));
+        return MetadataEntries.of(byKind);
+    }
+
+    private static List<String> strings(JsonObject json, String name) {
+        return List.copyOf(json.getJsonArray(name).getValuesAs(JsonString::getString));
     }
 
     private static TopicInfo topic(JsonObject json) {
@@ -145,8 +181,13 @@ final class MetadataSnapshot {
     }
 
     /** An image without nodes. */
-    static MetadataImage image(String clusterId, long version, List<TopicInfo> topics, BrokerOverrides overrides) {
+    static MetadataImage image(
+            String clusterId,
+            long version,
+            List<TopicInfo> topics,
+            BrokerOverrides overrides,
+            MetadataEntries entries) {
         return MetadataImage.EMPTY.apply(
-                new MetadataDelta(version, true, clusterId, List.of(), topics, Set.of(), overrides));
+                new MetadataDelta(version, true, clusterId, List.of(), topics, Set.of(), Map.of(), overrides, entries));
     }
 }

@@ -89,6 +89,7 @@ record RebuildPlan(
     /** The metadata to write. Its version is that of the snapshot, up to which the leader epochs are known. */
     MetadataImage image(String clusterId) {
         MetadataImage snapshot = directories.snapshot();
-        return MetadataSnapshot.image(clusterId, snapshot.version(), topics(), snapshot.brokerOverrides());
+        return MetadataSnapshot.image(
+                clusterId, snapshot.version(), topics(), snapshot.brokerOverrides(), snapshot.entries());
     }
 }

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeProcessIT {
 
     private static final String REGISTRATION_OF_ANOTHER_DIRECTORY = """
+            UPDATE rowlock.entry SET value[1] = (value[1]::bigint + 1)::text WHERE kind = 'node-features' AND key = '{1}';
             WITH other AS (
                 UPDATE rowlock.node
                 SET broker_epoch = broker_epoch + 1, directory_id = gen_random_uuid()

@@ -8,6 +8,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
@@ -290,7 +291,8 @@ class PostgresElectionTest {
         Wait.result(store.reportConnectionRefused(3, epoch(3), 2, epoch(2)));
         assertThat(TestDatabase.ask(dataSource, "SELECT cause || ' ' || deposed_by FROM rowlock.v_depositions"))
                 .isEqualTo("REFUSED 3");
-        Wait.result(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL, true)));
+        Wait.result(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL)
+                .with(DirectoryState.mayLack(true, Set.of()))));
         assertThat(TestDatabase.ask(
                         dataSource,
                         "SELECT waits_for::text || ' ' || last_in_sync FROM rowlock.v_leaderless WHERE last_in_sync IS"

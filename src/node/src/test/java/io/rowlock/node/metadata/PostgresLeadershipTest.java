@@ -1,18 +1,20 @@
 package io.rowlock.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.rules.LeaderIsolation;
-import io.rowlock.broker.cluster.store.DirectoryContract;
+import io.rowlock.broker.cluster.store.FeatureLevelsContract;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The contract of every store that leaders are agreed on in, kept by the one in PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-class PostgresLeadershipTest extends DirectoryContract {
+class PostgresLeadershipTest extends FeatureLevelsContract {
 
     private final AgroalDataSource dataSource;
     private final PostgresMetadataStore store;
@@ -56,6 +58,18 @@ class PostgresLeadershipTest extends DirectoryContract {
         assertThat(forsaken(Map.of(2, Set.of(3), 3, Set.of(2)))).containsExactly(three);
         assertThat(forsaken(Map.of(2, Set.of()))).isEmpty();
         assertThat(forsaken(Map.of(3, Set.of(4), 4, Set.of(3)))).isEmpty();
+    }
+
+    /** Release d81aebf raises its broker epoch and declares no features. */
+    @Test
+    void theDatabaseRejectsARegistrationThatDeclaresNoFeatures() throws SQLException {
+        join(1);
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            assertThatThrownBy(() -> statement.execute("UPDATE rowlock.node SET broker_epoch = broker_epoch + 1"))
+                    .hasMessageContaining("Node 1 runs a release that does not support")
+                    .hasFieldOrPropertyWithValue("SQLState", "58000");
+        }
     }
 
     @Override

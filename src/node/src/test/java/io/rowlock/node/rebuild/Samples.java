@@ -1,5 +1,6 @@
 package io.rowlock.node.rebuild;
 
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.TimelinePosition;
@@ -20,6 +21,8 @@ final class Samples {
     static final UUID ORDERS = new UUID(1, 1);
     static final UUID OTHER = new UUID(2, 2);
     static final int STORED_EPOCH = 5;
+    static final MetadataEntries ENTRIES =
+            MetadataEntries.of(Map.of("sample", Map.of(List.of("a", ""), List.of("\"b\""))));
     static final RebuildOptions DEFAULTS = new RebuildOptions(false, Set.of(), Set.of(), Set.of());
     static final BrokerOverrides OVERRIDES =
             new BrokerOverrides(Map.of("log.retention.ms", "-1"), Map.of(2, Map.of("log.retention.bytes", "4096")));
@@ -38,7 +41,7 @@ final class Samples {
     }
 
     static MetadataImage snapshot(long version, TopicInfo... topics) {
-        return MetadataSnapshot.image(CLUSTER, version, List.of(topics), OVERRIDES);
+        return MetadataSnapshot.image(CLUSTER, version, List.of(topics), OVERRIDES, ENTRIES);
     }
 
     static Replica orders(int partition) {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -66,8 +67,16 @@ class SnapshotFileTest {
     }
 
     private void change(List<TopicInfo> topics, Set<UUID> deleted, @Nullable BrokerOverrides overrides) {
-        MetadataDelta delta =
-                new MetadataDelta(image.version() + 1, false, CLUSTER, List.of(), topics, deleted, overrides);
+        MetadataDelta delta = new MetadataDelta(
+                image.version() + 1,
+                false,
+                CLUSTER,
+                List.of(),
+                topics,
+                deleted,
+                Map.of(),
+                overrides,
+                MetadataEntries.NONE);
         MetadataImage previous = image;
         image = image.apply(delta);
         writer.onChange(previous, image, delta);

@@ -3,6 +3,7 @@ package io.rowlock.broker.api.configs;
 import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
 import io.rowlock.broker.api.topics.Deadline;
 import io.rowlock.broker.api.topics.TopicNames;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.AlterConfigsResult;
@@ -109,7 +110,10 @@ public final class ConfigAlterer {
                     return new Outcome(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
                 }
                 kept.add(new StoredChange(
-                        index, new ConfigChange(new ConfigResource.Topic(wish.name()), edits.ofTopic(wish))));
+                        index,
+                        new ConfigChange(
+                                new ConfigResource.Topic(wish.name()),
+                                edits.ofTopic(wish, FeatureLevels.finalizedIn(image.get())))));
             }
             case ResourceTypes.BROKER -> {
                 Outcome refusal = checkNode(wish.name());

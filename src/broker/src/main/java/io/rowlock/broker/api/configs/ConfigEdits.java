@@ -1,5 +1,7 @@
 package io.rowlock.broker.api.configs;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision.Reject;
@@ -38,7 +40,7 @@ final class ConfigEdits {
     }
 
     /** Topic settings are checked as a whole: what a wish does not touch must be right, too. */
-    ConfigChange.Edit ofTopic(ConfigAlteration wish) {
+    ConfigChange.Edit ofTopic(ConfigAlteration wish, FeatureLevels features) {
         return (current, overrides) -> {
             Map<String, String> next = wish.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
             for (ConfigOp op : wish.ops()) {
@@ -56,7 +58,7 @@ final class ConfigEdits {
             try {
                 next.replaceAll(TopicConfigs::accept);
                 TopicSettings.checkConsistency(next, atStart.withUsable(overrides, self, unusable -> {}));
-                return new Replace(InactiveTopicConfigs.removeFrom(next));
+                return new Replace(InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS)));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }

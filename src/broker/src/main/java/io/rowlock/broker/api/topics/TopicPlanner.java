@@ -2,6 +2,8 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
@@ -177,7 +179,12 @@ final class TopicPlanner {
     }
 
     private Create create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
+        boolean storesInactive = FeatureLevels.finalizedIn(image).isEnabled(Feature.TOPIC_CONFIGS);
         return new Create(new NewTopic(
-                random.uuid(), name, TopicNames.isInternal(name), replicas, InactiveTopicConfigs.removeFrom(configs)));
+                random.uuid(),
+                name,
+                TopicNames.isInternal(name),
+                replicas,
+                InactiveTopicConfigs.toStore(configs, storesInactive)));
     }
 }

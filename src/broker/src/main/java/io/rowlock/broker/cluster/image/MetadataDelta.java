@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code topics}. A complete delta may omit deleted topics
  * @param partitions the changed partitions of topics that are not in {@code topics}
  * @param brokerOverrides all dynamic broker configs; null if none changed
+ * @param entries all entries of each kind that changed
  */
 public record MetadataDelta(
         long version,
@@ -26,25 +27,14 @@ public record MetadataDelta(
         List<TopicInfo> topics,
         Set<UUID> deletedTopics,
         Map<UUID, List<PartitionInfo>> partitions,
-        @Nullable BrokerOverrides brokerOverrides) {
+        @Nullable BrokerOverrides brokerOverrides,
+        MetadataEntries entries) {
 
     public MetadataDelta {
         nodes = List.copyOf(nodes);
         topics = List.copyOf(topics);
         deletedTopics = Set.copyOf(deletedTopics);
         partitions = Map.copyOf(partitions);
-    }
-
-    /** A delta that lists changed topics in full. */
-    public MetadataDelta(
-            long version,
-            boolean complete,
-            String clusterId,
-            List<NodeInfo> nodes,
-            List<TopicInfo> topics,
-            Set<UUID> deletedTopics,
-            @Nullable BrokerOverrides brokerOverrides) {
-        this(version, complete, clusterId, nodes, topics, deletedTopics, Map.of(), brokerOverrides);
     }
 
     /** A delta that leaves the broker configs unchanged or, if it is complete, has none. */
@@ -55,7 +45,16 @@ public record MetadataDelta(
             List<NodeInfo> nodes,
             List<TopicInfo> topics,
             Set<UUID> deletedTopics) {
-        this(version, complete, clusterId, nodes, topics, deletedTopics, complete ? BrokerOverrides.NONE : null);
+        this(
+                version,
+                complete,
+                clusterId,
+                nodes,
+                topics,
+                deletedTopics,
+                Map.of(),
+                complete ? BrokerOverrides.NONE : null,
+                MetadataEntries.NONE);
     }
 
     /** Whether applying this changes nothing but, perhaps, the version. */
@@ -65,7 +64,8 @@ public record MetadataDelta(
                 && topics.isEmpty()
                 && deletedTopics.isEmpty()
                 && partitions.isEmpty()
-                && brokerOverrides == null;
+                && brokerOverrides == null
+                && entries.isEmpty();
     }
 
     /** Replaces the single partitions with their full topics, taking the other partitions from {@code before}. */
@@ -83,6 +83,7 @@ public record MetadataDelta(
             changed.forEach(partition -> next.set(partition.index(), partition));
             whole.add(new TopicInfo(id, topic.name(), topic.internal(), next, topic.configs()));
         });
-        return new MetadataDelta(version, complete, clusterId, nodes, whole, deletedTopics, Map.of(), brokerOverrides);
+        return new MetadataDelta(
+                version, complete, clusterId, nodes, whole, deletedTopics, Map.of(), brokerOverrides, entries);
     }
 }

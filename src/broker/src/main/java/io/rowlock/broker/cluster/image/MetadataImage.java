@@ -16,7 +16,7 @@ public final class MetadataImage {
 
     /** The image before the first read from the store. */
     public static final MetadataImage EMPTY =
-            new MetadataImage("", 0, Map.of(), Map.of(), Map.of(), BrokerOverrides.NONE);
+            new MetadataImage("", 0, Map.of(), Map.of(), Map.of(), BrokerOverrides.NONE, MetadataEntries.NONE);
 
     /** The topic id in requests that identify a topic by name. */
     private static final UUID NO_ID = new UUID(0, 0);
@@ -27,6 +27,7 @@ public final class MetadataImage {
     private final Map<UUID, TopicInfo> topicsById;
     private final Map<String, TopicInfo> topicsByName;
     private final BrokerOverrides brokerOverrides;
+    private final MetadataEntries entries;
 
     private MetadataImage(
             String clusterId,
@@ -34,13 +35,15 @@ public final class MetadataImage {
             Map<Integer, NodeInfo> nodes,
             Map<UUID, TopicInfo> topicsById,
             Map<String, TopicInfo> topicsByName,
-            BrokerOverrides brokerOverrides) {
+            BrokerOverrides brokerOverrides,
+            MetadataEntries entries) {
         this.clusterId = clusterId;
         this.version = version;
         this.nodes = Collections.unmodifiableMap(nodes);
         this.topicsById = Collections.unmodifiableMap(topicsById);
         this.topicsByName = Collections.unmodifiableMap(topicsByName);
         this.brokerOverrides = brokerOverrides;
+        this.entries = entries;
     }
 
     /** Returns the next image, and leaves this one unchanged. */
@@ -50,17 +53,19 @@ public final class MetadataImage {
         delta.nodes().forEach(node -> newNodes.put(node.id(), node));
         BrokerOverrides changed = delta.brokerOverrides();
         BrokerOverrides overrides = changed != null ? changed : brokerOverrides;
+        MetadataEntries newEntries = (delta.complete() ? MetadataEntries.NONE : entries).replace(delta.entries());
         if (!delta.complete()
                 && delta.topics().isEmpty()
                 && delta.deletedTopics().isEmpty()) {
-            return new MetadataImage(delta.clusterId(), delta.version(), newNodes, topicsById, topicsByName, overrides);
+            return new MetadataImage(
+                    delta.clusterId(), delta.version(), newNodes, topicsById, topicsByName, overrides, newEntries);
         }
         Map<UUID, TopicInfo> byId = new HashMap<>(delta.complete() ? Map.of() : topicsById);
         delta.deletedTopics().forEach(byId::remove);
         delta.topics().forEach(topic -> byId.put(topic.id(), topic));
         Map<String, TopicInfo> byName = new HashMap<>(byId.size() * 2);
         byId.values().forEach(topic -> byName.put(topic.name(), topic));
-        return new MetadataImage(delta.clusterId(), delta.version(), newNodes, byId, byName, overrides);
+        return new MetadataImage(delta.clusterId(), delta.version(), newNodes, byId, byName, overrides, newEntries);
     }
 
     /** This image as a complete delta. */
@@ -72,7 +77,9 @@ public final class MetadataImage {
                 List.copyOf(nodes.values()),
                 List.copyOf(topicsById.values()),
                 Set.of(),
-                brokerOverrides);
+                Map.of(),
+                brokerOverrides,
+                entries);
     }
 
     /** Kafka's cluster id; empty before anything was read. */
@@ -88,6 +95,11 @@ public final class MetadataImage {
     /** The dynamic broker configs. */
     public BrokerOverrides brokerOverrides() {
         return brokerOverrides;
+    }
+
+    /** Feature levels and all other {@linkplain EntryKind kinds of entries}. */
+    public MetadataEntries entries() {
+        return entries;
     }
 
     public Collection<NodeInfo> nodes() {

@@ -1,7 +1,7 @@
 package io.rowlock.broker.cluster.membership;
 
 import io.rowlock.broker.cluster.image.NodeInfo;
-import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +22,7 @@ public final class BrokerEpochFile {
     private static final System.Logger LOG = System.getLogger(BrokerEpochFile.class.getName());
 
     private static final String FILE = "broker-epoch";
-    private static final long UNKNOWN = NodeRegistration.UNKNOWN_EPOCH;
+    private static final long UNKNOWN = DirectoryState.UNKNOWN_EPOCH;
 
     private final Disk disk;
     private final Path directory;

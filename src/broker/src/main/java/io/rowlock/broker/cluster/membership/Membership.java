@@ -1,6 +1,7 @@
 package io.rowlock.broker.cluster.membership;
 
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
@@ -61,7 +62,7 @@ public final class Membership {
     /** Set from the detection of an older copy of the directory until a registration has reported it. */
     private volatile boolean olderCopy;
     /** The directory's last broker epoch, while the cluster knows this node with another directory. */
-    private volatile long returningFrom = NodeRegistration.UNKNOWN_EPOCH;
+    private volatile long returningFrom = DirectoryState.UNKNOWN_EPOCH;
 
     private final LongAdder renewals = new LongAdder();
     private final LongAdder failedRenewals = new LongAdder();
@@ -108,7 +109,10 @@ public final class Membership {
             return inFlight;
         }
         CompletableFuture<RegistrationResult> attempt = checkForOlderCopy()
-                .thenCompose(checked -> register(olderCopy ? node.asOlderCopy() : node.returningFrom(returningFrom)))
+                .thenCompose(checked -> register(node.with(
+                        olderCopy
+                                ? node.directory().asOlderCopy()
+                                : node.directory().returningFrom(returningFrom))))
                 .toCompletableFuture();
         joining = attempt;
         return attempt;
@@ -137,7 +141,7 @@ public final class Membership {
     }
 
     private boolean isReturning() {
-        return returningFrom != NodeRegistration.UNKNOWN_EPOCH;
+        return returningFrom != DirectoryState.UNKNOWN_EPOCH;
     }
 
     private boolean isThisDirectory(NodeInfo known) {
@@ -158,7 +162,7 @@ public final class Membership {
         return StoreCalls.call(() -> store.register(registration)).thenApply(result -> {
             if (result instanceof RegistrationResult.Registered registered) {
                 olderCopy = false;
-                returningFrom = NodeRegistration.UNKNOWN_EPOCH;
+                returningFrom = DirectoryState.UNKNOWN_EPOCH;
                 // Start the renewals first. The lease is already running, and a slow disk could outlast it.
                 begin(registered, requestedAt);
                 if (file != null) {
@@ -194,9 +198,7 @@ public final class Membership {
         if (closed || shuttingDown) {
             return;
         }
-        NodeRegistration again =
-                new NodeRegistration(node.nodeId(), node.directoryId(), node.rack(), node.endpoints(), node.leaseTtl());
-        register(again).whenComplete((result, failure) -> {
+        register(node.with(DirectoryState.INTACT)).whenComplete((result, failure) -> {
             if (closed) {
                 return;
             }

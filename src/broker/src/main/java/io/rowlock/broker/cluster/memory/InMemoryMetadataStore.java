@@ -87,6 +87,7 @@ public final class InMemoryMetadataStore extends StateMachineStore {
                 before.nodes().stream().mapToLong(NodeInfo::brokerEpoch).max().orElse(0);
         rows.cluster = new MetadataReader.Cluster(before.clusterId(), before.version(), lastBrokerEpoch);
         rows.brokerConfigs = before.brokerOverrides();
+        rows.entries = before.entries();
         before.topics().forEach(rows::put);
         before.nodes().forEach(node -> rows.nodes.put(node.id(), node));
         // The image has no producer ids, but each process registers a node before it gives out any.

@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.memory;
 
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -73,6 +74,16 @@ record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReade
     @Override
     public BrokerOverrides brokerConfigs() {
         return rows.brokerConfigs;
+    }
+
+    @Override
+    public Set<String> entryKinds() {
+        return rows.entries.kinds();
+    }
+
+    @Override
+    public MetadataEntries entries(Set<String> kinds) {
+        return rows.entries.only(kinds);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.rowlock.broker.cluster.memory;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -29,6 +30,7 @@ final class InMemoryRows {
     MetadataReader.Cluster cluster;
     long nextProducerId;
     BrokerOverrides brokerConfigs = BrokerOverrides.NONE;
+    MetadataEntries entries = MetadataEntries.NONE;
 
     final Map<Integer, NodeInfo> nodes = new TreeMap<>();
     final Map<Integer, Lease> leases = new HashMap<>();
@@ -70,6 +72,7 @@ final class InMemoryRows {
         copy.cluster = cluster;
         copy.nextProducerId = nextProducerId;
         copy.brokerConfigs = brokerConfigs;
+        copy.entries = entries;
         copy.nodes.putAll(nodes);
         copy.leases.putAll(leases);
         copy.refusals.addAll(refusals);
@@ -100,18 +103,23 @@ final class InMemoryRows {
 
     MetadataDelta changesSince(long since) {
         long version = cluster.version();
-        if (since <= 0 || since > version || (since < version && !changes.containsKey(since + 1))) {
+        ChangeSummary all = new ChangeSummary();
+        boolean known = since > 0 && since <= version && (since == version || changes.containsKey(since + 1));
+        if (known) {
+            changes.tailMap(since, false).values().forEach(all::addAll);
+        }
+        if (!known || all.everything()) {
             return new MetadataDelta(
                     version,
                     true,
                     cluster.clusterId(),
                     List.copyOf(nodes.values()),
                     List.copyOf(topics.values()),
-                    Set.of(),
-                    brokerConfigs);
+                    all.deletedTopics(),
+                    Map.of(),
+                    brokerConfigs,
+                    entries);
         }
-        ChangeSummary all = new ChangeSummary();
-        changes.tailMap(since, false).values().forEach(all::addAll);
         Map<UUID, List<PartitionInfo>> partitions = new HashMap<>();
         all.partitions().forEach((id, indexes) -> {
             TopicInfo topic = topics.get(id);
@@ -134,6 +142,7 @@ final class InMemoryRows {
                         .toList(),
                 all.deletedTopics(),
                 partitions,
-                all.brokerConfigs() ? brokerConfigs : null);
+                all.brokerConfigs() ? brokerConfigs : null,
+                entries.only(all.entryKinds()));
     }
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.rules.Lease;
+import io.rowlock.broker.cluster.rules.MetadataChange;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectoriesReported;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
@@ -211,5 +212,16 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
     public void write(PartitionsRecovered change) {
         rows.recovering.removeAll(change.partitions());
         rows.replicaReports.keySet().removeIf(replica -> change.partitions().contains(replica.getKey()));
+    }
+
+    @Override
+    public void write(MetadataChange.NodeUnregistered change) {
+        rows.nodes.remove(change.nodeId());
+        rows.leases.remove(change.nodeId());
+    }
+
+    @Override
+    public void write(MetadataChange.EntriesChanged change) {
+        rows.entries = rows.entries.update(change.kind(), change.put(), change.removed());
     }
 }

@@ -14,7 +14,9 @@ public final class ChangeSummary {
     final Set<UUID> topics = new HashSet<>();
     final Set<UUID> deletedTopics = new HashSet<>();
     final Map<UUID, Set<Integer>> partitions = new HashMap<>();
+    final Set<String> entryKinds = new TreeSet<>();
     boolean brokerConfigs;
+    boolean everything;
 
     /** A change outside the image that still needs a version, so that nodes notice if the store loses it. */
     boolean other;
@@ -41,13 +43,25 @@ public final class ChangeSummary {
         return brokerConfigs;
     }
 
+    /** The kinds of entries to read whole. */
+    public Set<String> entryKinds() {
+        return entryKinds;
+    }
+
+    /** Whether nodes have to read the whole image. */
+    public boolean everything() {
+        return everything;
+    }
+
     /** Whether the changes need no new version. */
     public boolean isEmpty() {
         return nodes.isEmpty()
                 && topics.isEmpty()
                 && deletedTopics.isEmpty()
                 && partitions.isEmpty()
+                && entryKinds.isEmpty()
                 && !brokerConfigs
+                && !everything
                 && !other;
     }
 
@@ -56,7 +70,9 @@ public final class ChangeSummary {
         topics.addAll(later.topics);
         deletedTopics.addAll(later.deletedTopics);
         later.partitions.forEach((topic, indexes) -> partitionsOf(topic).addAll(indexes));
+        entryKinds.addAll(later.entryKinds);
         brokerConfigs |= later.brokerConfigs;
+        everything |= later.everything;
         other |= later.other;
     }
 

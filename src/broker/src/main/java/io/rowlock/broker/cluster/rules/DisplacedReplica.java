@@ -1,7 +1,7 @@
 package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import java.util.UUID;
 
 /**
@@ -22,8 +22,9 @@ public record DisplacedReplica(UUID directoryId, long brokerEpoch, int leaderEpo
     }
 
     /** Whether the returning directory is as it left: it is no older copy, and has lost no unsynced records of the topic. */
-    public boolean isIntact(NodeRegistration node, UUID topicId) {
-        return !node.mayLackRecordsOf(topicId)
-                && (node.lastBrokerEpoch() == NodeRegistration.UNKNOWN_EPOCH || node.lastBrokerEpoch() == brokerEpoch);
+    public boolean isIntact(DirectoryState directory, UUID topicId) {
+        return !directory.mayLackRecordsOf(topicId)
+                && (directory.lastBrokerEpoch() == DirectoryState.UNKNOWN_EPOCH
+                        || directory.lastBrokerEpoch() == brokerEpoch);
     }
 }

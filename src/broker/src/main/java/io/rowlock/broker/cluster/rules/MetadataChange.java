@@ -240,4 +240,32 @@ public sealed interface MetadataChange {
             writer.write(this);
         }
     }
+
+    /** Deletes a node with its endpoints and its lease. */
+    record NodeUnregistered(int nodeId) implements MetadataChange {
+        @Override
+        public void writeTo(MetadataWriter writer) {
+            writer.write(this);
+        }
+
+        /** Only a complete delta removes a node from an image. */
+        @Override
+        public void addTo(ChangeSummary summary) {
+            summary.everything = true;
+        }
+    }
+
+    /** Adds, replaces and removes entries of one kind. */
+    record EntriesChanged(String kind, Map<List<String>, List<String>> put, Set<List<String>> removed)
+            implements MetadataChange {
+        @Override
+        public void writeTo(MetadataWriter writer) {
+            writer.write(this);
+        }
+
+        @Override
+        public void addTo(ChangeSummary summary) {
+            summary.entryKinds.add(kind);
+        }
+    }
 }

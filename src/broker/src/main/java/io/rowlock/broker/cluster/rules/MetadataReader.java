@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.util.Collection;
@@ -38,6 +39,11 @@ public interface MetadataReader {
     List<StoredTopic> topics(Collection<UUID> ids, Collection<String> names);
 
     BrokerOverrides brokerConfigs();
+
+    /** The names of the kinds that have entries. */
+    Set<String> entryKinds();
+
+    MetadataEntries entries(Set<String> kinds);
 
     long nextProducerId();
 

@@ -14,6 +14,7 @@ public final class MetadataTransaction {
     private final MetadataReader reader;
     private final List<MetadataChange> changes = new ArrayList<>();
     private final ChangeSummary summary = new ChangeSummary();
+    private final TransactionEntries entries = new TransactionEntries(this);
     private MetadataReader.@Nullable Cluster cluster;
 
     public MetadataTransaction(MetadataReader reader) {
@@ -42,6 +43,10 @@ public final class MetadataTransaction {
 
     MetadataReader read() {
         return reader;
+    }
+
+    TransactionEntries entries() {
+        return entries;
     }
 
     void add(MetadataChange change) {

@@ -60,4 +60,8 @@ public interface MetadataWriter {
     void write(ReplicasReported change);
 
     void write(PartitionsRecovered change);
+
+    void write(MetadataChange.NodeUnregistered change);
+
+    void write(MetadataChange.EntriesChanged change);
 }

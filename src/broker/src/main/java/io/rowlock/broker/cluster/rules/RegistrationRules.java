@@ -1,5 +1,7 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -9,12 +11,14 @@ import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasDisplaced;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.UnregisterResult;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Decides one {@linkplain MetadataStore#register registration}, and its effect on the node's partitions. */
@@ -31,13 +35,19 @@ final class RegistrationRules {
         this.node = node;
         this.id = node.nodeId();
         this.active = other -> other == node.nodeId() || nodes.isActive(other);
-        List<String> topics =
-                node.missingLogs().stream().map(log -> log.partition().topic()).toList();
-        this.missing = node.missingPartitions(tx.read().topics(List.of(), topics).stream()
-                .collect(Collectors.toMap(StoredTopic::name, StoredTopic::id)));
+        List<String> topics = node.directory().missingLogs().stream()
+                .map(log -> log.partition().topic())
+                .toList();
+        this.missing = node.directory()
+                .missingPartitions(tx.read().topics(List.of(), topics).stream()
+                        .collect(Collectors.toMap(StoredTopic::name, StoredTopic::id)));
     }
 
     static RegistrationResult register(MetadataTransaction tx, NodeRegistration node) {
+        FeatureLevels unsupported = FeatureRules.missingIn(node.features(), tx.entries());
+        if (!unsupported.byName().isEmpty()) {
+            return new RegistrationResult.UnsupportedFeatures(unsupported);
+        }
         int id = node.nodeId();
         tx.read().lockLease(id);
         Nodes nodes = tx.read().nodes();
@@ -53,19 +63,48 @@ final class RegistrationRules {
         } else {
             rules.replaceDirectory(replaced);
         }
-        // Last, because the lease starts when it is written.
         long epoch = tx.newBrokerEpoch();
+        FeatureRules.onRegistered(tx.entries(), id, epoch, node.features());
+        // Last, because the lease starts when it is written.
+
         tx.add(new NodeRegistered(
                 new NodeInfo(id, epoch, node.directoryId(), node.rack(), node.endpoints(), NodeState.ACTIVE),
                 node.leaseTtl()));
         return new RegistrationResult.Registered(tx.cluster().clusterId(), epoch, tx.version());
     }
 
+    /**
+     * See {@link MetadataStore#unregister}. The node leaves every ISR and ELR, because the next node with its id may have any data
+     * directory.
+     */
+    static UnregisterResult unregister(MetadataTransaction tx, int id) {
+        Nodes nodes = tx.read().nodes();
+        NodeInfo node = nodes.node(id);
+        if (node == null) {
+            return UnregisterResult.NOT_REGISTERED;
+        }
+        if (node.isServing()) {
+            return UnregisterResult.RUNNING;
+        }
+        Map<PartitionId, StoredPartition> rows = tx.read().partitionsOn(Set.of(id));
+        UnaryOperator<PartitionInfo> without = p -> PartitionRules.onDataLost(p, id, nodes::isActive);
+        if (rows.values().stream()
+                .map(StoredPartition::info)
+                .anyMatch(p -> p.leader() == PartitionInfo.NO_LEADER
+                        && !without.apply(p).equals(p))) {
+            return UnregisterResult.NEEDED_AS_LEADER;
+        }
+        tx.update(rows, (partition, row) -> row.with(without.apply(row.info())).withoutLastIsrMember(id));
+        FeatureRules.onUnregistered(tx.entries(), id);
+        tx.add(new MetadataChange.NodeUnregistered(id));
+        return UnregisterResult.UNREGISTERED;
+    }
+
     private StoredPartition withSameDirectory(PartitionId partition, StoredPartition row) {
         if (missing.contains(partition)) {
             return withoutData(row);
         }
-        if (!node.mayLackRecordsOf(partition.topicId())) {
+        if (!node.directory().mayLackRecordsOf(partition.topicId())) {
             return row.with(PartitionRules.onNodeReturned(row.info(), id, active));
         }
         StoredPartition next = row.with(PartitionRules.onDataLost(row.info(), id, active));
@@ -95,7 +134,7 @@ final class RegistrationRules {
             if (replica == null || missing.contains(partition) || !replica.isStillComplete(next.info(), id)) {
                 return next;
             }
-            return replica.isIntact(node, partition.topicId())
+            return replica.isIntact(node.directory(), partition.topicId())
                     ? next.with(PartitionRules.onDirectoryReturned(next.info(), id))
                     : next.withLastIsrMember(id);
         });

@@ -82,6 +82,7 @@ public final class RestoreRules {
         List<String> nameTaken = restoreTopics();
         if (imageWins) {
             tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
+            tx.entries().replaceAll(image.entries());
         }
         List<PartitionInfo> all = new ArrayList<>(created.values());
         tx.update(stored, (id, row) -> {

@@ -1,8 +1,10 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.AddPartitionsResult;
 import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
@@ -21,6 +23,7 @@ import io.rowlock.broker.cluster.store.RecoveryAssignment;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.cluster.store.UnregisterResult;
 import io.rowlock.broker.cluster.store.WriteBatches;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +87,11 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     @Override
     public CompletionStage<RegistrationResult> register(NodeRegistration node) {
         return transact(Mode.REGISTRATION, tx -> RegistrationRules.register(tx, node));
+    }
+
+    @Override
+    public CompletionStage<Committed<UnregisterResult>> unregister(int nodeId) {
+        return commitOnce(tx -> RegistrationRules.unregister(tx, nodeId));
     }
 
     @Override
@@ -166,6 +174,15 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     public CompletionStage<List<AlterConfigsResult>> alterConfigs(List<ConfigChange> changes) {
         return WriteBatches.of(changes, change -> CONFIG_CHANGE_ROWS)
                 .submitForList(batch -> transact(Mode.BULK, tx -> ConfigRules.alter(tx, batch)));
+    }
+
+    @Override
+    public <T> CompletionStage<Committed<T>> updateEntries(Function<EntryEditor, T> rule) {
+        return commitOnce(tx -> rule.apply(tx.entries()));
+    }
+
+    private <T> CompletionStage<Committed<T>> commitOnce(Function<MetadataTransaction, T> rule) {
+        return transact(Mode.BULK_ONCE, tx -> new Committed<>(rule.apply(tx), tx.version()));
     }
 
     // Partitions

@@ -1,10 +1,12 @@
 package io.rowlock.broker.cluster.store;
 
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The source of truth for cluster metadata: PostgreSQL for a node, and memory for tests and embedded brokers. A result
@@ -48,6 +50,14 @@ public interface MetadataStore {
      * {@linkplain LeadershipStore#fenceExpiredNodes fencing}. Does nothing if {@code brokerEpoch} is stale or fenced.
      */
     CompletionStage<Void> releaseLease(int nodeId, long brokerEpoch);
+
+    /**
+     * Forgets a stopped or fenced node, so that it no longer holds back the feature levels. Its replicas stay assigned to its id.
+     */
+    CompletionStage<Committed<UnregisterResult>> unregister(int nodeId);
+
+    /** Runs {@code rule} under the cluster lock and commits its updates. The rule must not block, and may run more than once. */
+    <T> CompletionStage<Committed<T>> updateEntries(Function<EntryEditor, T> rule);
 
     /**
      * Returns the changes after {@code version}. The delta is {@linkplain MetadataDelta#complete() complete} for

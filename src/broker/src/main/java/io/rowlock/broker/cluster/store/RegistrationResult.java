@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import java.time.Duration;
 
 /** The result of a {@linkplain MetadataStore#register registration}. */
@@ -16,4 +17,7 @@ public sealed interface RegistrationResult {
 
     /** Another data directory holds this node id, and its lease runs for {@code remaining} more. */
     record HeldByOther(Duration remaining) implements RegistrationResult {}
+
+    /** The cluster has finalized these levels, and the node does not support them. */
+    record UnsupportedFeatures(FeatureLevels levels) implements RegistrationResult {}
 }

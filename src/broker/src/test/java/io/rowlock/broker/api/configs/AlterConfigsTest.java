@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
 import io.rowlock.broker.api.configs.LogLevels.Level;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.FeatureRules;
+import io.rowlock.broker.cluster.feature.FeatureUpgrade;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterConfigsRequest;
@@ -37,7 +41,8 @@ class AlterConfigsTest {
     private static final int APPEND = 2;
     private static final int SUBTRACT = 3;
 
-    private final TestCluster cluster = new TestCluster();
+    private final TestCluster cluster =
+            new TestCluster(new NodeFeatures(FeatureLevels.SUPPORTED, FeatureUpgrade.MANUAL));
     private final MapLogLevels levels = new MapLogLevels();
     private CompletableFuture<Void> served = CompletableFuture.completedFuture(null);
     private final ConfigAlterer alterer = new ConfigAlterer(
@@ -87,7 +92,7 @@ class AlterConfigsTest {
 
     /** A node of the previous release stops serving a topic that has a setting it does not know. */
     @Test
-    void topicSettingsOfMissingFeaturesAreAcceptedButNotStored() {
+    void inactiveTopicConfigsAreStoredOnlyOnceTheirFeatureIsOn() {
         create(Map.of());
         assertThat(change(
                         TOPIC,
@@ -97,6 +102,10 @@ class AlterConfigsTest {
                         op(SET, "retention.bytes", "-2")))
                 .isEqualTo("NONE");
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.bytes", "-1"));
+
+        cluster.store.updateEntries(entries -> FeatureRules.update(entries, FeatureLevels.SUPPORTED, false));
+        assertThat(change(TOPIC, "t", op(SET, "local.retention.ms", "5"))).isEqualTo("NONE");
+        assertThat(cluster.topic("t").configs()).containsEntry("local.retention.ms", "5");
     }
 
     @Test

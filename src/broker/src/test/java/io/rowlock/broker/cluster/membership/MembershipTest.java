@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.ShortLease;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.ForwardingStore;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -75,8 +76,8 @@ class MembershipTest {
         @Override
         public CompletionStage<RegistrationResult> register(NodeRegistration node) {
             registrations++;
-            lacking = node.topicsThatMayLack();
-            lacksAny = node.mayLackAcknowledged();
+            lacking = node.directory().topicsThatMayLack();
+            lacksAny = node.directory().mayLackAcknowledged();
             CompletableFuture<RegistrationResult> lost =
                     CompletableFuture.failedFuture(new MetadataUnavailableException("cut", new Exception("cut")));
             if (cut) {
@@ -316,7 +317,8 @@ class MembershipTest {
     @Test
     void whatMayBeLostIsSaidOnce() {
         Set<UUID> topics = Set.of(new UUID(5, 5));
-        NodeRegistration node = new NodeRegistration(2, DIRECTORY, null, Map.of(), TTL, false, topics);
+        NodeRegistration node =
+                new NodeRegistration(2, DIRECTORY, null, Map.of(), TTL).with(DirectoryState.mayLack(false, topics));
         Membership lacking = new Membership(line, time, time, node, new Recorder());
         Wait.result(lacking.join());
         assertThat(line.lacking).isEqualTo(topics);

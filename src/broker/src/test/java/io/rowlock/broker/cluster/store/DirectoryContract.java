@@ -36,7 +36,9 @@ public abstract class DirectoryContract extends LeaderIsolationContract {
 
     private NodeRegistration without(int node, PartitionId id, @Nullable UUID topicId) {
         String name = Objects.requireNonNull(image().topic(id.topicId())).name();
-        return own(node).withMissingLogs(List.of(new MissingLog(new TopicPartition(name, id.index()), topicId)));
+        return own(node)
+                .with(DirectoryState.INTACT.withMissingLogs(
+                        List.of(new MissingLog(new TopicPartition(name, id.index()), topicId))));
     }
 
     private void electUncleanly(PartitionId id) {
@@ -53,7 +55,7 @@ public abstract class DirectoryContract extends LeaderIsolationContract {
         restartWithoutVolume(1);
         assertIs(now(id), NONE, 1);
         MetadataImage before = image();
-        restart(own(1).returningFrom(lastEpoch));
+        restart(own(1).with(DirectoryState.INTACT.returningFrom(lastEpoch)));
         assertIs(now(id), 1, 2, 1);
         assertThat(before.apply(Wait.result(store().changesSince(before.version())))
                         .topics())
@@ -94,7 +96,7 @@ public abstract class DirectoryContract extends LeaderIsolationContract {
         restartWithoutVolume(2);
         restart(own(1));
         restartWithoutVolume(1);
-        restart(own(1).returningFrom(olderEpoch));
+        restart(own(1).with(DirectoryState.INTACT.returningFrom(olderEpoch)));
         assertThat(now(id).leader()).isEqualTo(NONE);
         electUncleanly(id);
         assertThat(now(id).leader()).isEqualTo(1);

@@ -431,7 +431,8 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     private static NodeRegistration lacking(int id, Set<UUID> topics) {
-        return new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL, false, topics);
+        return new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL)
+                .with(DirectoryState.mayLack(false, topics));
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.rowlock.broker.cluster.store;
 
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Hands every call on; tests override what they disturb. */
 public abstract class ForwardingStore implements MetadataStore {
@@ -73,5 +75,15 @@ public abstract class ForwardingStore implements MetadataStore {
     @Override
     public void onChangeHint(Runnable hint) {
         store.onChangeHint(hint);
+    }
+
+    @Override
+    public CompletionStage<Committed<UnregisterResult>> unregister(int nodeId) {
+        return store.unregister(nodeId);
+    }
+
+    @Override
+    public <T> CompletionStage<Committed<T>> updateEntries(Function<EntryEditor, T> rule) {
+        return store.updateEntries(rule);
     }
 }

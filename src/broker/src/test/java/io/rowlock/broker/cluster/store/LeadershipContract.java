@@ -55,7 +55,8 @@ public abstract class LeadershipContract {
     }
 
     protected static NodeRegistration registration(int id, UUID directory, boolean mayLackAcknowledged) {
-        return new NodeRegistration(id, directory, null, Map.of(), TTL, mayLackAcknowledged);
+        return new NodeRegistration(id, directory, null, Map.of(), TTL)
+                .with(DirectoryState.mayLack(mayLackAcknowledged, Set.of()));
     }
 
     protected final void register(NodeRegistration node) {

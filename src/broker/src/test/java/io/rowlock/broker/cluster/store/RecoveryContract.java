@@ -2,6 +2,8 @@ package io.rowlock.broker.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -11,6 +13,8 @@ import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -343,5 +347,23 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         one.report(id, 1, 10);
         two.report(id, 1, 11);
         assertThat(one.look(id).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void theNewestImageReplacesTheRestoredEntries() {
+        EntryKind<Set<List<String>>> kind = new EntryKind<>("sample", Map::keySet);
+        Node one = join(1);
+        BiConsumer<String, String> replace = (removed, added) -> Wait.result(one.store.updateEntries(entries -> {
+            entries.update(kind, Map.of(List.of(added), List.of()), Set.of(List.of(removed)));
+            return true;
+        }));
+        replace.accept("none", "old");
+        Runnable restore = backUp();
+        replace.accept("old", "new");
+        one.follow();
+        restore.run();
+
+        assertThat(one.look().entries().get(kind)).containsExactly(List.of("new"));
+        assertThat(FeatureLevels.finalizedIn(one.look())).isEqualTo(FeatureLevels.SUPPORTED);
     }
 }

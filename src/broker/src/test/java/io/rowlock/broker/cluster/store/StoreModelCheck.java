@@ -162,9 +162,8 @@ public final class StoreModelCheck {
                 .toList();
         Set<UUID> lacking = new HashSet<>();
         topics.stream().filter(topic -> random.nextInt(6) == 0).forEach(lacking::add);
-        NodeRegistration registration = new NodeRegistration(
-                        node, new UUID(node, directory), null, Map.of(), TTL, mayLack, lacking)
-                .withMissingLogs(missing);
+        NodeRegistration registration = new NodeRegistration(node, new UUID(node, directory), null, Map.of(), TTL)
+                .with(DirectoryState.mayLack(mayLack, lacking).withMissingLogs(missing));
         String taken = same("register " + node + (other ? " elsewhere" : "") + (mayLack ? " lacking" : ""), side -> {
             RegistrationResult result = Wait.result(side.store().register(registration));
             if (result instanceof Registered registered) {

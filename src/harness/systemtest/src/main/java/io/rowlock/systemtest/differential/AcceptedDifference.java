@@ -14,9 +14,8 @@ public enum AcceptedDifference {
             "only what works is advertised",
             d -> d.api().equals("ApiVersions") && d.path().equals("api_keys[]") && isAbsent(d.rowlock())),
     FEATURES(
-            "ApiVersions names no features",
-            "features are what a KRaft quorum finalizes: there is none, and no transactions of version 2 or groups of"
-                    + " KIP-848 yet",
+            "ApiVersions lists other features",
+            "Rowlock has feature levels of its own, and no metadata.version or kraft.version",
             d -> d.api().equals("ApiVersions") && d.path().matches("(supported|finalized)_features.*")),
     CLUSTER_WIDE_MIN_INSYNC(
             "min.insync.replicas of a topic that does not set it is a default",

@@ -49,6 +49,11 @@ public final class RowlockProcess extends ServerProcess {
         this.jar = jar;
     }
 
+    /** Sets a value on the command line, from the next start on. */
+    public void set(String name, String value) {
+        settings.put(name, value);
+    }
+
     /** Spares the first start the set-up of its embedded PostgreSQL. A data directory that the test chose is left alone. */
     RowlockProcess withPostgresTemplate() {
         fromTemplate = !settings.containsKey("quarkus.datasource.jdbc.url")

@@ -1,0 +1,25 @@
+package io.rowlock.broker.cluster.feature;
+
+/** The features that this release supports. Level 0 is off, and is the behaviour of release d81aebf. */
+public enum Feature {
+
+    /** Level 1 stores the topic configs that have no effect. Release d81aebf stops serving a topic that has one. */
+    TOPIC_CONFIGS("rowlock.topic.config.version", 1);
+
+    private final String featureName;
+    private final int maxLevel;
+
+    Feature(String featureName, int maxLevel) {
+        this.featureName = featureName;
+        this.maxLevel = maxLevel;
+    }
+
+    /** The name that is stored, and that {@code kafka-features} shows. */
+    public String featureName() {
+        return featureName;
+    }
+
+    public int maxLevel() {
+        return maxLevel;
+    }
+}
