@@ -6,12 +6,12 @@ import java.util.Deque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Written appends that wait until everything up to their last offset is confirmed. Confined to the partition's owner. */
+/** A queue of written appends that wait for their last offset to be confirmed. Confined to the partition's owner. */
 final class AckQueue {
 
     private final Deque<PartitionAppend> waiting = new ArrayDeque<>();
 
-    /** A duplicate may stand behind later offsets than its own: it then waits a little longer than it must. */
+    /** A duplicate may be queued behind later offsets than its own. It then waits slightly longer than necessary. */
     void add(PartitionAppend append) {
         waiting.add(append);
     }
@@ -24,7 +24,7 @@ final class AckQueue {
         return waiting.isEmpty();
     }
 
-    /** Acknowledges what lies below {@code confirmedEnd}, or tells it of {@code error}. */
+    /** Acknowledges the appends below {@code confirmedEnd}, or fails them if {@code error} is not NONE. */
     void completeUpTo(long confirmedEnd, long logStartOffset, ErrorCode error) {
         for (PartitionAppend head = waiting.peek();
                 head != null && head.lastOffset() < confirmedEnd;
@@ -33,7 +33,7 @@ final class AckQueue {
             if (error == ErrorCode.NONE) {
                 head.acknowledge(logStartOffset);
             } else {
-                head.reject(error, "written, but too few replicas are in sync");
+                head.reject(error, "the records were written, but the ISR is now smaller than min.insync.replicas");
             }
         }
     }
@@ -43,7 +43,9 @@ final class AckQueue {
             PartitionAppend append = each.next();
             if (append.isExpired(nowNanos)) {
                 each.remove();
-                append.reject(ErrorCode.REQUEST_TIMED_OUT, "written, but not confirmed in the time the request allows");
+                append.reject(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "the records were written, but not confirmed within the request timeout");
             }
         }
     }

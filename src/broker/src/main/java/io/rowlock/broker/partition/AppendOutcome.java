@@ -4,12 +4,12 @@ import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an append to one partition ended.
+ * The result of an append to one partition.
  *
- * @param message what to tell a person about an error, or null
- * @param baseOffset offset of the first record, or -1
- * @param logAppendTime milliseconds since 1970 where the topic takes the broker's time, otherwise -1
- * @param logStartOffset first offset that the log still has, or -1
+ * @param message describes the error, or null
+ * @param baseOffset the offset of the first record, or -1
+ * @param logAppendTime in epoch milliseconds if the topic uses {@code LogAppendTime}, otherwise -1
+ * @param logStartOffset the log start offset, or -1
  */
 public record AppendOutcome(
         ErrorCode error, @Nullable String message, long baseOffset, long logAppendTime, long logStartOffset) {}

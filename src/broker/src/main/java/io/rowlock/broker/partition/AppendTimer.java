@@ -2,16 +2,16 @@ package io.rowlock.broker.partition;
 
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 
-/** Where the time of one append goes. Made where it is handed over, then confined to the partition's owner. */
+/** Measures the stages of one append. Created by the submitting thread, then confined to the partition's owner. */
 final class AppendTimer {
 
     private final PartitionOwner owner;
     private final ReplicaMetrics metrics;
     private long sinceNanos;
 
-    AppendTimer(PartitionOwner owner, ReplicaMetrics figures) {
+    AppendTimer(PartitionOwner owner, ReplicaMetrics metrics) {
         this.owner = owner;
-        this.metrics = figures;
+        this.metrics = metrics;
         this.sinceNanos = owner.nowNanos();
     }
 

@@ -3,9 +3,9 @@ package io.rowlock.broker.partition;
 import io.rowlock.protocol.ErrorCode;
 
 /**
- * What became of a wish to have a partition begin later.
+ * The result of DeleteRecords for one partition.
  *
- * @param lowWatermark the earliest start of a log among the replicas that may lead next; -1 where there is an error
+ * @param lowWatermark the lowest log start offset in the maximal ISR, or -1 after an error
  */
 public record DeleteRecordsOutcome(ErrorCode error, long lowWatermark) {
 

@@ -5,10 +5,10 @@ import io.rowlock.broker.partition.storage.PartitionKey;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What one partition has taken of the disk's room and not written yet. Confined to the partition's owner. */
+/** The disk space that one partition has reserved but not written yet. Confined to the partition's owner. */
 final class DiskReservation {
 
-    /** A disk that was full in the middle of a write is not tried for so long, whatever it says is free. */
+    /** How long appends are rejected after a write hit a full disk, whatever free space the disk reports. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final DiskReserve reserve;
@@ -22,12 +22,12 @@ final class DiskReservation {
         this.owner = owner;
     }
 
-    /** Takes room for {@code bytes}; if there is none, returns what to tell the producer. */
+    /** Reserves {@code bytes}. Returns null on success, otherwise the error message for the producer. */
     @Nullable
     String reserve(int bytes) {
         if (paused) {
             if (owner.nowNanos() - pausedSince < PAUSE.toNanos()) {
-                return "the disk of the node is full";
+                return "the node's disk is full";
             }
             paused = false;
         }
@@ -38,19 +38,19 @@ final class DiskReservation {
         return null;
     }
 
-    /** Nothing will be written of so much that was taken. */
+    /** Releases reserved bytes that will not be written. */
     void release(int bytes) {
         reservedBytes -= bytes;
         reserve.release(bytes);
     }
 
-    /** All that was taken is written, or given up. */
+    /** Releases the whole reservation, after it was written or abandoned. */
     void releaseAll() {
         reserve.release(reservedBytes);
         reservedBytes = 0;
     }
 
-    /** A write met a full disk. */
+    /** Pauses appends, because a write hit a full disk. */
     void onDiskFull(PartitionKey partition) {
         paused = true;
         pausedSince = owner.nowNanos();

@@ -15,8 +15,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of a replica that follows, for whoever fetches from its leader: each call names the leader epoch that it goes by, and
- * answers {@link FollowResult.NotFollowing} once the replica follows under another one or not at all.
+ * The replica fetcher's access to a follower's log.
+ *
+ * <p>Each call names a leader epoch. It completes with {@link FollowResult.NotFollowing} unless the replica still
+ * follows in that epoch.
  */
 public final class FollowerLog {
     private final Partition partition;
@@ -28,84 +30,91 @@ public final class FollowerLog {
     }
 
     /**
-     * Where the replica goes on fetching under that epoch. Any thread; completes on the owner, once what the replica has is
-     * confirmed by it.
+     * Finds the next fetch position. Any thread; completes on the owner, once this replica has confirmed its whole log.
      */
     public CompletionStage<FollowResult> position(int leaderEpoch) {
         return asFollower(leaderEpoch, FollowerRole::completeWithPosition);
     }
 
     /**
-     * Appends what a leader sent. Completes on the owner once it is confirmed by this replica. What does not fit, for a broken
-     * checksum or an offset that was there before, is left out as a whole, with a warning; then, and as long as there is no room
-     * on the disk, it takes a while until this completes with the position as it was. Any thread, which checks the records.
+     * Appends fetched records. Any thread; validates on the calling thread, and completes on the owner once this
+     * replica has confirmed the records.
      *
-     * @param records whole batches, whose reference passes over; empty for news without records
-     * @param leaderHighWatermark as the leader said with them
-     * @param leaderLogStart where the leader's log begins
-     * @param host the event loop that received them, which writes them if the owner is idle
+     * <p>If a checksum or an offset is invalid, all records are dropped with a warning. In that case, and while the
+     * disk is full, the call completes after a delay with the unchanged position.
+     *
+     * @param records whole batches, or empty to pass only the offsets; this method takes over the reference
+     * @param leaderHighWatermark from the same response
+     * @param leaderLogStart the leader's log start offset
+     * @param host the event loop that received the records, which writes them if the owner is idle
      */
     public CompletionStage<FollowResult> appendFromLeader(
             int leaderEpoch, ByteBuf records, long leaderHighWatermark, long leaderLogStart, Executor host) {
-        LeaderOffsets news = new LeaderOffsets(leaderHighWatermark, leaderLogStart);
-        CompletableFuture<FollowResult> answer = new CompletableFuture<>();
-        owner.execute(partition, ifFollowing(leaderEpoch, appendTask(records, leaderEpoch, news), answer), host);
+        LeaderOffsets leaderOffsets = new LeaderOffsets(leaderHighWatermark, leaderLogStart);
+        CompletableFuture<FollowResult> result = new CompletableFuture<>();
+        owner.execute(
+                partition, ifFollowing(leaderEpoch, appendTask(records, leaderEpoch, leaderOffsets), result), host);
         owner.execute(partition, records::release, host);
-        return answer;
+        return result;
     }
 
     private static BiConsumer<FollowerRole, CompletableFuture<FollowResult>> appendTask(
-            ByteBuf records, int leaderEpoch, LeaderOffsets news) {
+            ByteBuf records, int leaderEpoch, LeaderOffsets leaderOffsets) {
         if (!records.isReadable()) {
-            return (follower, answer) -> follower.applyLeaderOffsets(answer, news);
+            return (follower, result) -> follower.applyLeaderOffsets(result, leaderOffsets);
         }
         try {
-            FetchedBatches first = FetchedBatches.validate(records, leaderEpoch);
-            return (follower, answer) -> follower.append(answer, records, first, news);
+            FetchedBatches batches = FetchedBatches.validate(records, leaderEpoch);
+            return (follower, result) -> follower.append(result, records, batches, leaderOffsets);
         } catch (IllegalArgumentException e) {
-            String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            return (follower, answer) -> follower.reject(answer, why);
+            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            return (follower, result) -> follower.reject(result, reason);
         }
     }
 
     /**
-     * Cuts the log where it parts from the leader's (KIP-595). Any thread; completes on the owner when that is durable.
+     * Truncates the log where it diverges from the leader's (KIP-595). Any thread; completes on the owner when that is
+     * durable.
      *
-     * @param diverging the largest epoch of the leader that is not above that of the follower's last record, and where it ends
+     * @param diverging the leader's largest epoch that is not above the follower's last epoch, and its end offset
      */
     public CompletionStage<FollowResult> truncate(int leaderEpoch, EpochEnd diverging) {
-        return asFollower(leaderEpoch, (follower, answer) -> follower.truncate(answer, diverging));
+        return asFollower(leaderEpoch, (follower, result) -> follower.truncate(result, diverging));
     }
 
-    /** Throws the log away and goes on where the leader's begins. Any thread; completes on the owner when that is durable. */
+    /**
+     * Discards the log and restarts it at the leader's log start offset. Any thread; completes on the owner when that
+     * is durable.
+     */
     public CompletionStage<FollowResult> truncateFullyAndStartAt(int leaderEpoch, long leaderLogStart) {
-        return asFollower(leaderEpoch, (follower, answer) -> follower.truncateFullyAndStartAt(answer, leaderLogStart));
+        return asFollower(leaderEpoch, (follower, result) -> follower.truncateFullyAndStartAt(result, leaderLogStart));
     }
 
     private CompletionStage<FollowResult> asFollower(
             int leaderEpoch, BiConsumer<FollowerRole, CompletableFuture<FollowResult>> task) {
-        CompletableFuture<FollowResult> answer = new CompletableFuture<>();
-        owner.execute(partition, ifFollowing(leaderEpoch, task, answer));
-        return answer;
+        CompletableFuture<FollowResult> result = new CompletableFuture<>();
+        owner.execute(partition, ifFollowing(leaderEpoch, task, result));
+        return result;
     }
 
     private Runnable ifFollowing(
             int leaderEpoch,
             BiConsumer<FollowerRole, CompletableFuture<FollowResult>> task,
-            CompletableFuture<FollowResult> answer) {
+            CompletableFuture<FollowResult> result) {
         return () -> {
             FollowerRole follower = partition.followerRole();
             if (follower != null && follower.follows(leaderEpoch)) {
-                task.accept(follower, answer);
+                task.accept(follower, result);
             } else {
-                answer.complete(new FollowResult.NotFollowing());
+                result.complete(new FollowResult.NotFollowing());
             }
         };
     }
 
     /**
-     * What the replica has while nobody leads it under that epoch, which therefore stays as it is; null if that is not so. Any
-     * thread; completes on the owner, once all that is written is confirmed.
+     * Describes the log of a leaderless partition, which cannot change during this epoch. Completes with null if the
+     * partition has a leader or another epoch. Any thread; completes on the owner, once this replica has confirmed its
+     * whole log.
      */
     public CompletionStage<@Nullable ReplicaReport> recoveryReport(int leaderEpoch) {
         CompletableFuture<FollowResult> confirmed = new CompletableFuture<>();

@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica that another node leads under one leader epoch, or nobody: it takes what the leader sends, cuts what the leader does
- * not have, and says where to go on. Confined to the partition's owner.
+ * The follower side of a replica for one leader epoch, also used while the partition has no leader. Appends fetched
+ * records, truncates a diverging log, and returns the next fetch position. Confined to the partition's owner.
  */
 final class FollowerRole implements Role {
 
     private static final System.Logger LOG = System.getLogger(FollowerRole.class.getName());
 
-    /** What cannot be taken now is asked for again after so long. */
+    /** The delay before records that could not be appended are fetched again. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private static final FollowResult NOT_FOLLOWING = new FollowResult.NotFollowing();
@@ -36,13 +36,13 @@ final class FollowerRole implements Role {
     private final PublishedView published;
     private final int leader;
     private final int epoch;
-    /** What the fetcher asked for and was not answered yet. */
+    /** The fetcher's unfinished calls. */
     private final List<CompletableFuture<FollowResult>> pending = new ArrayList<>();
-    /** Of them those that are answered once everything written is confirmed. */
+    /** The pending calls that complete when this replica has confirmed its whole log. */
     private final List<CompletableFuture<FollowResult>> unconfirmed = new ArrayList<>();
 
     private long requestedLogStart;
-    /** What the leader sends again and again fills no log; null if it never sent any such thing. */
+    /** Limits the warnings about invalid records, which the leader may send repeatedly. Null until the first one. */
     private @Nullable OutageLogger rejections;
 
     FollowerRole(
@@ -60,31 +60,29 @@ final class FollowerRole implements Role {
         this.epoch = epoch;
     }
 
-    /** Whether it follows this leader in this epoch. */
     boolean follows(int node, int leaderEpoch) {
         return node == leader && leaderEpoch == epoch;
     }
 
-    /** Whether there is a leader that could send something under this epoch. */
+    /** Whether the partition has a leader in this epoch. */
     boolean follows(int leaderEpoch) {
         return leader >= 0 && leaderEpoch == epoch;
     }
 
-    /** Whether nobody leads under this epoch. */
     boolean isLeaderless(int leaderEpoch) {
         return leader < 0 && leaderEpoch == epoch;
     }
 
-    /** Says that the replica follows. */
+    /** Publishes that the replica is a follower. */
     void begin() {
         partition.setLeaderHighWatermark(0);
         publishView(published.get().highWatermark(), true);
     }
 
-    private void publishView(long highWatermark, boolean news) {
+    private void publishView(long highWatermark, boolean leaderOffsets) {
         PartitionView next =
                 new PartitionView(Status.FOLLOWING, leader, epoch, 0, log.snapshot(), highWatermark, highWatermark);
-        if (news || highWatermark != published.get().highWatermark()) {
+        if (leaderOffsets || highWatermark != published.get().highWatermark()) {
             published.publish(partition, next);
         } else {
             published.publishToFollowers(partition, next);
@@ -95,10 +93,10 @@ final class FollowerRole implements Role {
     public void onLogAdvanced() {
         publishView(published.get().highWatermark(), false);
         if (!unconfirmed.isEmpty() && log.confirmedEndOffset() >= log.endOffset()) {
-            FollowResult here = new FollowResult.Continue(position());
+            FollowResult result = new FollowResult.Continue(position());
             List<CompletableFuture<FollowResult>> confirmed = List.copyOf(unconfirmed);
             unconfirmed.clear();
-            confirmed.forEach(each -> each.complete(here));
+            confirmed.forEach(each -> each.complete(result));
             pending.removeIf(CompletableFuture::isDone);
         }
     }
@@ -109,7 +107,7 @@ final class FollowerRole implements Role {
         return new FetchPosition(epoch, end, end == 0 ? -1 : written.epochOf(end - 1), written.startOffset());
     }
 
-    /** Answers where to go on once everything that is written is confirmed. */
+    /** Completes with the next fetch position, once this replica has confirmed its whole log. */
     void completeWithPosition(CompletableFuture<FollowResult> done) {
         pending.add(done);
         whenConfirmed(done);
@@ -121,7 +119,10 @@ final class FollowerRole implements Role {
         onLogAdvanced();
     }
 
-    /** Answers later: what was sent could not be taken, and has to be fetched again once there is room for it. */
+    /**
+     * Completes with the unchanged position after a delay, once {@code bytes} fit on the disk. The records are then
+     * fetched again.
+     */
     private void completeAfterDelay(CompletableFuture<FollowResult> done, int bytes) {
         partition.schedule(RETRY_DELAY, () -> {
             if (done.isDone()) {
@@ -136,43 +137,44 @@ final class FollowerRole implements Role {
     }
 
     private boolean hasSpace(int bytes) {
-        boolean room = log.reserveSpace(bytes) == null;
-        if (room) {
+        boolean reserved = log.reserveSpace(bytes) == null;
+        if (reserved) {
             log.releaseSpace(bytes);
         }
-        return room;
+        return reserved;
     }
 
     /**
-     * Appends what the leader sent, which is checked already. The caller keeps its reference.
+     * Appends validated records. The caller keeps its reference.
      *
-     * @param first what is known of the records; empty news has none
+     * @param first describes the first batch
      */
-    void append(CompletableFuture<FollowResult> done, ByteBuf records, FetchedBatches first, LeaderOffsets news) {
+    void append(
+            CompletableFuture<FollowResult> done, ByteBuf records, FetchedBatches first, LeaderOffsets leaderOffsets) {
         pending.add(done);
         LogSnapshot written = log.snapshot();
         long end = written.endOffset();
         boolean empty = written.startOffset() == end;
         if (empty && first.baseOffset() < end && first.lastOffset() >= end) {
-            // The leader's log begins within this batch, and so must this one.
+            // The leader's log starts inside this batch, so this log must start with the batch too.
             records.retain();
             runTruncation(
                     done,
-                    "cannot begin with the batch at offset " + first.baseOffset(),
+                    "cannot restart the log at offset " + first.baseOffset(),
                     current -> current.truncateFullyAndStartAt(first.baseOffset()),
-                    () -> write(done, records, news),
+                    () -> write(done, records, leaderOffsets),
                     records::release);
         } else if (first.baseOffset() < end || (!empty && first.firstEpoch() < written.epochOf(end - 1))) {
             reject(
                     done,
                     "batch at offset " + first.baseOffset() + " of leader epoch " + first.firstEpoch()
-                            + " does not fit to the log's end at " + end);
+                            + " does not continue the log, which ends at offset " + end);
         } else {
-            write(done, records, news);
+            write(done, records, leaderOffsets);
         }
     }
 
-    private void write(CompletableFuture<FollowResult> done, ByteBuf records, LeaderOffsets news) {
+    private void write(CompletableFuture<FollowResult> done, ByteBuf records, LeaderOffsets leaderOffsets) {
         int bytes = records.readableBytes();
         if (log.reserveSpace(bytes) != null || !log.appendAsFollower(records)) {
             completeAfterDelay(done, bytes);
@@ -181,30 +183,31 @@ final class FollowerRole implements Role {
                 rejections.succeeded();
             }
             environment.metrics().recordBytesIn(bytes);
-            applyLeaderOffsets(done, news);
+            applyLeaderOffsets(done, leaderOffsets);
         }
     }
 
-    /** What the leader sent is of no use: nothing of it was taken, and it is fetched anew after a pause. */
-    void reject(CompletableFuture<FollowResult> done, String why) {
+    /** Drops invalid records. They are fetched again after a delay. */
+    void reject(CompletableFuture<FollowResult> done, String reason) {
         pending.add(done);
         if (rejections == null) {
             rejections = new OutageLogger(
                     partition.owner().clock(),
                     LOG,
-                    "Taking what node " + leader + " sends as the leader of partition " + partition);
+                    "Appending records from node " + leader + " to partition " + partition);
         }
-        rejections.failed(new IllegalArgumentException(why));
+        rejections.failed(new IllegalArgumentException(reason));
         completeAfterDelay(done, 0);
     }
 
-    /** Follows the leader's news, and answers where to go on. */
-    void applyLeaderOffsets(CompletableFuture<FollowResult> done, LeaderOffsets news) {
+    /** Applies the leader's high watermark and log start offset, and completes with the next fetch position. */
+    void applyLeaderOffsets(CompletableFuture<FollowResult> done, LeaderOffsets leaderOffsets) {
         pending.add(done);
-        partition.setLeaderHighWatermark(news.highWatermark());
-        long highWatermark = Math.max(published.get().highWatermark(), Math.min(news.highWatermark(), log.endOffset()));
+        partition.setLeaderHighWatermark(leaderOffsets.highWatermark());
+        long highWatermark =
+                Math.max(published.get().highWatermark(), Math.min(leaderOffsets.highWatermark(), log.endOffset()));
         publishView(highWatermark, false);
-        maybeRaiseLogStart(Math.min(news.logStartOffset(), highWatermark));
+        maybeRaiseLogStart(Math.min(leaderOffsets.logStartOffset(), highWatermark));
         whenConfirmed(done);
     }
 
@@ -216,7 +219,8 @@ final class FollowerRole implements Role {
                 if (failure != null) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "Partition {0} cannot begin at offset {1} as its leader does, and tries again: {2}",
+                            "Cannot advance the log start offset of partition {0} to {1} to match the leader: {2}. "
+                                    + "Retrying.",
                             partition,
                             Long.toString(start),
                             failure.getMessage());
@@ -228,7 +232,10 @@ final class FollowerRole implements Role {
         }
     }
 
-    /** The leader says once where its log begins, and somebody may wait until this one does, too. */
+    /**
+     * Retries because the leader sends its log start offset only once, and a DeleteRecords request may be waiting for
+     * this replica.
+     */
     private void retryRaiseLogStart(long start) {
         if (partition.followerRole() == this && requestedLogStart == start) {
             requestedLogStart = 0;
@@ -236,7 +243,7 @@ final class FollowerRole implements Role {
         }
     }
 
-    /** Cuts the log where the leader's goes another way. */
+    /** Truncates the log where it diverges from the leader's. */
     void truncate(CompletableFuture<FollowResult> done, EpochEnd diverging) {
         pending.add(done);
         runTruncation(
@@ -254,19 +261,22 @@ final class FollowerRole implements Role {
                 () -> {});
     }
 
-    /** What both have of the epoch, or of the largest one below it that this log has, is common to both. */
+    /**
+     * The logs agree up to the lower of their end offsets for the epoch, or for the largest earlier epoch that this log
+     * has.
+     */
     private static long divergenceOffset(LogView view, EpochEnd diverging) {
         EpochEnd own = view.epochEndOffset(diverging.epoch());
-        long theirs = Math.max(0, diverging.endOffset());
-        return own.endOffset() < 0 ? theirs : Math.min(theirs, own.endOffset());
+        long leaderEnd = Math.max(0, diverging.endOffset());
+        return own.endOffset() < 0 ? leaderEnd : Math.min(leaderEnd, own.endOffset());
     }
 
-    /** Throws the log away and goes on where the leader's begins. */
+    /** Discards the log and restarts it at the leader's log start offset. */
     void truncateFullyAndStartAt(CompletableFuture<FollowResult> done, long logStart) {
         pending.add(done);
         runTruncation(
                 done,
-                "cannot start over at offset " + logStart,
+                "cannot restart the log at offset " + logStart,
                 current -> {
                     if (logStart < published.get().highWatermark()) {
                         logDataLoss(logStart);
@@ -280,8 +290,8 @@ final class FollowerRole implements Role {
     private void logDataLoss(long to) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "Partition {0} is cut to offset {1}, below its high watermark {2}, because node {3} leads it without these"
-                        + " records: it was elected without having been in sync.",
+                "Truncating partition {0} to offset {1}, below its high watermark {2}. Node {3} was "
+                        + "elected from outside the ISR and does not have these records.",
                 partition,
                 Long.toString(to),
                 Long.toString(published.get().highWatermark()),
@@ -289,10 +299,10 @@ final class FollowerRole implements Role {
     }
 
     /**
-     * Does to the log what nothing else may be under way beside.
+     * Changes the log while no write, sync or compaction is running.
      *
-     * @param then runs if that is done and the role goes on
-     * @param after runs in any case, last
+     * @param then runs if the change succeeded and this role has not ended
+     * @param after always runs, last
      */
     private void runTruncation(
             CompletableFuture<FollowResult> done,
@@ -315,10 +325,10 @@ final class FollowerRole implements Role {
     }
 
     @Override
-    public void end(ErrorCode error, String why) {
+    public void end(ErrorCode error, String reason) {
         unconfirmed.clear();
-        List<CompletableFuture<FollowResult>> unanswered = List.copyOf(pending);
+        List<CompletableFuture<FollowResult>> unfinished = List.copyOf(pending);
         pending.clear();
-        unanswered.forEach(each -> each.complete(NOT_FOLLOWING));
+        unfinished.forEach(each -> each.complete(NOT_FOLLOWING));
     }
 }

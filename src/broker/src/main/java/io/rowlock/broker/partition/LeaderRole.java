@@ -20,15 +20,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica that leads under one leader epoch: it takes appends, follows its followers, and decides what is confirmed and who
- * is in sync. Confined to the partition's owner.
+ * The leader side of a replica for one leader epoch. Accepts appends, tracks the followers, advances the high
+ * watermark, and proposes ISR changes. Confined to the partition's owner.
  */
 final class LeaderRole implements Role {
 
-    /** Whom the store would not have in sync is proposed again after so long. */
+    /** The delay before a replica that the store rejected as ineligible is proposed for the ISR again. */
     private static final Duration INELIGIBLE_BACKOFF = Duration.ofSeconds(1);
 
-    private static final String NO_LEASE = "the node's lease has run out, so that another may lead by now";
+    private static final String NO_LEASE = "the node's lease has expired, so another node may be the leader";
 
     private final Partition partition;
     private final ReplicaEnvironment environment;
@@ -42,17 +42,19 @@ final class LeaderRole implements Role {
     private final FollowerStates followers;
     private final PendingDeleteRecords pendingDeletes = new PendingDeleteRecords();
     private PartitionInfo assignment;
-    /** As the topic's settings have it now. */
+    /** The topic's current {@code min.insync.replicas}, limited by {@link #minIsr(PartitionInfo, int)}. */
     private int minIsr;
-    /** What the metadata has as this leader's promise, by which the store decides who may lead next. */
+    /**
+     * The minimum ISR size in the partition's metadata. The store relies on it to decide which replicas may be elected.
+     */
     private int committedMinIsr;
 
     private boolean ended;
 
     /**
-     * @param appends may hold what waits since an earlier epoch of this node
-     * @param registration broker epoch of this node in the image that gave it this leadership
-     * @param epochStart end of the log when this leadership began
+     * @param appends may still hold appends from this node's previous leader epoch
+     * @param brokerEpoch this node's broker epoch in the metadata image that made it the leader
+     * @param epochStartOffset the log end offset when this leader epoch began
      */
     LeaderRole(
             Partition partition,
@@ -61,17 +63,17 @@ final class LeaderRole implements Role {
             PublishedView published,
             PendingAppends appends,
             PartitionInfo info,
-            long registration,
+            long brokerEpoch,
             int minInSyncReplicas,
-            long epochStart) {
+            long epochStartOffset) {
         this.partition = partition;
         this.environment = environment;
         this.log = log;
         this.published = published;
         this.appends = appends;
         this.epoch = info.leaderEpoch();
-        this.brokerEpoch = registration;
-        this.epochStartOffset = epochStart;
+        this.brokerEpoch = brokerEpoch;
+        this.epochStartOffset = epochStartOffset;
         this.isr = new IsrState(info.partitionEpoch(), info.inSyncReplicas());
         this.followers = new FollowerStates(partition.owner().nowNanos());
         this.assignment = info;
@@ -79,18 +81,21 @@ final class LeaderRole implements Role {
         this.committedMinIsr = info.elr().minIsr();
     }
 
-    /** More in-sync replicas than a partition has cannot be asked for, be it before it moves to other nodes or after. */
-    static int minIsr(PartitionInfo info, int wanted) {
+    /**
+     * Limits {@code min.insync.replicas} to the replication factor. During a reassignment the smaller of both factors
+     * applies.
+     */
+    static int minIsr(PartitionInfo info, int minInSyncReplicas) {
         int fewest =
                 Math.min(info.originalReplicas().size(), info.targetReplicas().size());
-        return Math.min(wanted, fewest);
+        return Math.min(minInSyncReplicas, fewest);
     }
 
     int epoch() {
         return epoch;
     }
 
-    /** Says that the replica leads. */
+    /** Publishes that the replica is the leader. */
     void begin() {
         publishInSyncFollowers();
         published.publish(partition, view(log.snapshot(), published.get().highWatermark()));
@@ -99,7 +104,7 @@ final class LeaderRole implements Role {
         log.syncIfDue();
     }
 
-    /** Follows what the cluster agreed on under the same leader epoch. */
+    /** Applies new metadata of the same leader epoch. */
     void updateAssignment(PartitionInfo info, int minInSyncReplicas) {
         assignment = info;
         minIsr = minIsr(info, minInSyncReplicas);
@@ -110,41 +115,49 @@ final class LeaderRole implements Role {
         log.syncIfDue();
     }
 
-    /** Checks one batch and gives it its offsets; it is written by the next {@link #write}. Returns whether it waits for that. */
+    /**
+     * Validates a batch against the log and assigns its offsets. Returns true if the append now waits for
+     * {@link #write}, and false if it was rejected.
+     */
     boolean stage(PartitionAppend append) {
-        ErrorCode refusal = checkAppendAllowed(append);
-        if (refusal != ErrorCode.NONE) {
-            append.reject(refusal, refusal == ErrorCode.NOT_LEADER_OR_FOLLOWER ? NO_LEASE : null);
+        ErrorCode error = checkAppendAllowed(append);
+        if (error != ErrorCode.NONE) {
+            append.reject(error, error == ErrorCode.NOT_LEADER_OR_FOLLOWER ? NO_LEASE : null);
             return false;
         }
         int bytes = append.records().readableBytes();
-        String noRoom = log.reserveSpace(bytes);
-        StageResult result =
-                noRoom == null ? log.stage(append.records(), epoch) : findDuplicateOrReject(append.records(), noRoom);
-        if (noRoom == null && !(result instanceof StageResult.Staged)) {
+        String noSpaceMessage = log.reserveSpace(bytes);
+        StageResult result = noSpaceMessage == null
+                ? log.stage(append.records(), epoch)
+                : findDuplicateOrReject(append.records(), noSpaceMessage);
+        if (noSpaceMessage == null && !(result instanceof StageResult.Staged)) {
             log.releaseSpace(bytes);
         }
-        if (result instanceof StageResult.Rejected refused && isSequenceError(refused.error()) && !mayConfirmAlone()) {
+        if (result instanceof StageResult.Rejected rejected
+                && isSequenceError(rejected.error())
+                && !mayConfirmAlone()) {
             append.reject(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
             return false;
         }
         if (!append.accept(result)) {
             return false;
         }
-        if (result instanceof StageResult.Staged given) {
-            partition.traffic().recordIn(given.lastOffset() - given.baseOffset() + 1, bytes);
+        if (result instanceof StageResult.Staged staged) {
+            partition.traffic().recordIn(staged.lastOffset() - staged.baseOffset() + 1, bytes);
         }
-        appends.staged(append);
+        appends.addStaged(append);
         return true;
     }
 
-    private StageResult findDuplicateOrReject(ByteBuf batch, String why) {
-        // What is there already needs none: only its answer was lost.
-        StageResult known = log.findDuplicate(batch);
-        return known == null ? new StageResult.Rejected(ErrorCode.KAFKA_STORAGE_ERROR, why) : known;
+    private StageResult findDuplicateOrReject(ByteBuf batch, String reason) {
+        // A retry of a batch that is already in the log needs no space.
+        StageResult duplicate = log.findDuplicate(batch);
+        return duplicate == null ? new StageResult.Rejected(ErrorCode.KAFKA_STORAGE_ERROR, reason) : duplicate;
     }
 
-    /** What only a leader may say that has all which was acknowledged: a producer gives up upon it. */
+    /**
+     * Sequence errors are fatal for a producer, so only a leader that has every acknowledged record may return them.
+     */
     private static boolean isSequenceError(ErrorCode error) {
         return error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode.UNKNOWN_PRODUCER_ID;
     }
@@ -157,15 +170,16 @@ final class LeaderRole implements Role {
         return append.isAcksAll() && !hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
-    /** Whether no other replica has to confirm anything. */
     private boolean isOnlyIsrMember() {
         return isr.maximalIsr().size() == 1;
     }
 
     /**
-     * Whether what this replica alone confirms counts. Not once the lease has run out, because another may have been elected that
-     * never had it; nor under the lease of a later registration, which ended this leadership, heard of or not. But the only
-     * replica has no other.
+     * Whether a record may be acknowledged without a follower's confirmation.
+     *
+     * <p>This needs the lease, because otherwise a replica without the record may already have been elected. The lease
+     * of a later broker epoch does not count: registering again ended this leadership, even if the metadata does not
+     * show it yet. A partition with 1 replica needs no lease.
      */
     private boolean mayConfirmAlone() {
         return isOnlyReplica() || environment.leaseHeld().test(brokerEpoch);
@@ -175,7 +189,7 @@ final class LeaderRole implements Role {
         return assignment.replicas().size() == 1;
     }
 
-    /** Whether every replica has all that is confirmed. */
+    /** Whether every replica is in the committed ISR. */
     boolean isFullyReplicated() {
         return isr.committedIsr().containsAll(assignment.replicas());
     }
@@ -184,7 +198,7 @@ final class LeaderRole implements Role {
         return isr.committedIsr().size() >= Math.max(minIsr, committedMinIsr);
     }
 
-    /** Writes everything staged, and acknowledges what is confirmed by that alone. */
+    /** Writes the staged batches, and acknowledges the appends that need neither a sync nor a follower. */
     void write() {
         if (!appends.hasStaged()) {
             return;
@@ -201,43 +215,47 @@ final class LeaderRole implements Role {
         }
     }
 
-    /** Publishes what is written and confirmed, and acknowledges what that covers. */
+    /**
+     * Advances the high watermark if possible, publishes the view, and acknowledges the appends that are now confirmed.
+     * Runs after every write, sync, follower fetch and ISR change.
+     */
     @Override
     public void onLogAdvanced() {
         PartitionView before = published.get();
         LogSnapshot written = log.snapshot();
-        long confirmedHere = log.confirmedEndOffset();
-        boolean aloneCounts = mayConfirmAlone();
-        long highWatermark = nextHighWatermark(before.highWatermark(), confirmedHere, aloneCounts);
+        long localEnd = log.confirmedEndOffset();
+        boolean mayConfirmAlone = mayConfirmAlone();
+        long highWatermark = nextHighWatermark(before.highWatermark(), localEnd, mayConfirmAlone);
         PartitionView next = view(written, highWatermark);
         if (highWatermark == before.highWatermark()) {
             published.publishToFollowers(partition, next);
         } else {
             published.publish(partition, next);
         }
-        if (!aloneCounts) {
+        if (!mayConfirmAlone) {
             appends.rejectAcksOne(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
         }
-        appends.acknowledge(confirmedHere, highWatermark, written.startOffset(), hasMinIsr());
-        if (!aloneCounts && isOnlyIsrMember()) {
+        appends.acknowledge(localEnd, highWatermark, written.startOffset(), hasMinIsr());
+        if (!mayConfirmAlone && isOnlyIsrMember()) {
             appends.rejectAcksAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
         }
     }
 
     /**
-     * What all have confirmed that may be in sync. It never goes back, and stands still with too few in-sync replicas (KIP-966).
+     * The lowest offset that the members of the maximal ISR have confirmed. Never decreases, and does not advance while
+     * the ISR is below its minimum size (KIP-966).
      */
-    private long nextHighWatermark(long current, long confirmedHere, boolean aloneCounts) {
-        if (!hasMinIsr() || (isOnlyIsrMember() && !aloneCounts)) {
+    private long nextHighWatermark(long current, long localEnd, boolean mayConfirmAlone) {
+        if (!hasMinIsr() || (isOnlyIsrMember() && !mayConfirmAlone)) {
             return current;
         }
-        long least = confirmedHere;
+        long lowest = localEnd;
         for (int member : isr.maximalIsr()) {
             if (member != environment.nodeId()) {
-                least = Math.min(least, followers.fetchOffset(member));
+                lowest = Math.min(lowest, followers.fetchOffset(member));
             }
         }
-        return Math.max(current, least);
+        return Math.max(current, lowest);
     }
 
     private PartitionView view(LogSnapshot written, long highWatermark) {
@@ -245,13 +263,13 @@ final class LeaderRole implements Role {
                 Status.LEADING, environment.nodeId(), epoch, epochStartOffset, written, highWatermark, highWatermark);
     }
 
-    /** See {@link Partition#onFollowerFetch}. */
+    /** Records a follower's fetch offset, which may advance the high watermark or add the follower to the ISR. */
     void onFollowerFetch(FollowerSession session, FollowerFetch fetch, long nowNanos) {
         int replicaId = session.nodeId();
         long offset = fetch.offset();
         long end = log.endOffset();
-        // Also of one that the metadata here does not name a replica yet: it may have heard of that first, and says it
-        // once.
+        // A node that is not a replica in this node's metadata is recorded too. It may have newer metadata, and sends
+        // its offset only once.
         if (replicaId == environment.nodeId() || fetch.leaderEpoch() != epoch || offset > end) {
             return;
         }
@@ -271,12 +289,15 @@ final class LeaderRole implements Role {
         }
     }
 
-    /** See {@link Partition#onFollowerLeft}. */
+    /** See {@link PartitionOwner#onFollowerLeft}. */
     void onFollowerLeft(FollowerSession session) {
         followers.onSessionLeft(session, log.endOffset());
     }
 
-    /** Removes from the in-sync replicas who fell behind for too long, and looks again at what had to wait for its time. */
+    /**
+     * Proposes to remove lagging followers from the ISR and to add those that caught up. Also resumes work that waited
+     * for the lease.
+     */
     void checkIsr(long lagNanosMax) {
         if (assignment.replicas().size() == 1 && isOnlyIsrMember()) {
             return;
@@ -286,22 +307,23 @@ final class LeaderRole implements Role {
                 caughtUpFollowers(),
                 followers.lagging(isr.committedIsr(), environment.nodeId(), log.endOffset(), now, lagNanosMax));
         if (assignment.isReassigning() && isr.committedIsr().containsAll(assignment.targetReplicas())) {
-            // Done as it seems, but not when the last of them joined: the store looks again.
+            // All target replicas are in the ISR, yet the reassignment is open. An ISR change makes the store check it
+            // again.
             submit(isr.proposeUnchanged());
         }
-        // What the lease held back goes on with it.
+        // The lease may have been renewed since the last attempt.
         onLogAdvanced();
         completeDeleteRecords();
     }
 
     /**
-     * Answers once no replica that may lead next has anything before {@code offset} any more.
+     * Completes {@code outcome} when no member of the maximal ISR has records before {@code offset}.
      *
-     * @param outcome whoever completes it himself waits no more
+     * @param outcome the caller may complete it to stop waiting
      */
     void awaitLowWatermark(long offset, CompletableFuture<DeleteRecordsOutcome> outcome) {
         if (log.snapshot().startOffset() < offset) {
-            // It was chosen for a log that was cut since, so under another leadership.
+            // The log was truncated after the offset was chosen, so the request belongs to an earlier leadership.
             outcome.complete(DeleteRecordsOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER));
             return;
         }
@@ -309,7 +331,10 @@ final class LeaderRole implements Role {
         completeDeleteRecords();
     }
 
-    /** The start of a log counts under the same conditions as its high watermark: else a failover takes it back. */
+    /**
+     * The low watermark advances under the same conditions as the high watermark. Otherwise a failover could restore
+     * deleted records.
+     */
     private void completeDeleteRecords() {
         if (!pendingDeletes.isEmpty() && hasMinIsr() && (!isOnlyIsrMember() || mayConfirmAlone())) {
             long own = log.snapshot().startOffset();
@@ -318,15 +343,15 @@ final class LeaderRole implements Role {
     }
 
     private List<Integer> caughtUpFollowers() {
-        long enough = Math.max(published.get().highWatermark(), epochStartOffset);
-        List<Integer> joining = followers.caughtUpTo(
-                enough,
+        long requiredOffset = Math.max(published.get().highWatermark(), epochStartOffset);
+        List<Integer> caughtUp = followers.caughtUpTo(
+                requiredOffset,
                 assignment.replicas(),
                 environment.nodeId(),
                 log.endOffset(),
                 partition.owner().nowNanos());
-        joining.removeAll(assignment.offlineReplicas());
-        return joining;
+        caughtUp.removeAll(assignment.offlineReplicas());
+        return caughtUp;
     }
 
     private void proposeIsr(List<Integer> join, List<Integer> leave) {
@@ -353,17 +378,21 @@ final class LeaderRole implements Role {
         }
     }
 
-    /** See {@link Partition#onIsrChangeResult}. */
-    void onIsrChangeResult(IsrChange change, IsrChangeResult result, boolean lostAnswers) {
+    /**
+     * Applies the store's response to an ISR change.
+     *
+     * @param responseLost whether an earlier attempt got no response, so that it may still be committed
+     */
+    void onIsrChangeResult(IsrChange change, IsrChangeResult result, boolean responseLost) {
         if (change.leaderEpoch() != epoch) {
             return;
         }
         PartitionInfo now = result instanceof IsrChangeResult.Altered altered ? altered.partition() : null;
-        if (result instanceof IsrChangeResult.Rejected refused) {
-            now = refused.partition();
-            if (refused.reason() == IsrChangeResult.Reason.INELIGIBLE) {
+        if (result instanceof IsrChangeResult.Rejected rejected) {
+            now = rejected.partition();
+            if (rejected.reason() == IsrChangeResult.Reason.INELIGIBLE) {
                 backOffAddedReplicas(change);
-                isr.onRejected(change.partitionEpoch(), lostAnswers);
+                isr.onRejected(change.partitionEpoch(), responseLost);
             }
         }
         updateIsrIfCurrent(now);
@@ -373,7 +402,7 @@ final class LeaderRole implements Role {
     }
 
     private void updateIsrIfCurrent(@Nullable PartitionInfo now) {
-        // Of another leadership the metadata tells.
+        // Another leader epoch takes effect only through the metadata image.
         if (now != null && now.leader() == environment.nodeId() && now.leaderEpoch() == epoch) {
             updateIsr(now);
         }
@@ -397,7 +426,7 @@ final class LeaderRole implements Role {
         change.members().stream()
                 .filter(member -> member.brokerEpoch() != IsrChange.Member.UNCHECKED)
                 .forEach(member -> followers.backOff(member.nodeId(), until));
-        // A follower that has everything tells nothing new by itself.
+        // A caught-up follower sends no new fetch offset that would trigger the next proposal.
         partition.schedule(INELIGIBLE_BACKOFF, () -> {
             if (!ended) {
                 proposeIsr(caughtUpFollowers(), List.of());
@@ -405,17 +434,17 @@ final class LeaderRole implements Role {
         });
     }
 
-    /** Another epoch of this node's follows, for which appends wait on. */
+    /** Ends this role because this node also leads the next epoch. Pending appends keep waiting. */
     void endForNextEpoch() {
         ended = true;
         pendingDeletes.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Override
-    public void end(ErrorCode error, String why) {
+    public void end(ErrorCode error, String reason) {
         ended = true;
         published.setInSyncFollowers(Map.of());
-        appends.rejectAll(error, why);
+        appends.rejectAll(error, reason);
         pendingDeletes.failAll(error);
     }
 }

@@ -10,7 +10,10 @@ import io.rowlock.log.segment.SegmentDeletion;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What makes a partition's log smaller and keeps it tidy, whatever the replica's role is. Confined to the partition's owner. */
+/**
+ * Runs the log operations that do not depend on the replica's role: retention, compaction, checkpoints and producer
+ * expiry. Confined to the partition's owner.
+ */
 public final class LogMaintenance {
     private final Partition partition;
     private final PartitionOwner owner;
@@ -32,27 +35,28 @@ public final class LogMaintenance {
     }
 
     /**
-     * Has the log begin at {@code offset}, which the directory keeps already; returns the segments that left it, or null. To be
-     * called {@link #whenWritten}.
+     * Advances the log start offset to {@code offset}, which is already checkpointed. Call it inside
+     * {@link #whenWritten}.
      *
-     * @param cuts how often the log had been cut when somebody asked: if it was cut since, the directory keeps nothing of this
-     * @param activeToo whether at the log's end the active segment leaves as well
+     * @param truncationCount the log's count when the offset was chosen; a later truncation cancels the request
+     * @param includeActiveSegment whether to remove the active segment too if {@code offset} is the log end offset
+     * @return the removed segments, or null
      */
     @Nullable
-    SegmentDeletion advanceLogStart(long offset, long cuts, boolean activeToo) {
+    SegmentDeletion advanceLogStart(long offset, long truncationCount, boolean includeActiveSegment) {
         owner.assertOwned();
         PartitionLog current = log.log();
-        if (current == null || current.truncationCount() != cuts) {
+        if (current == null || current.truncationCount() != truncationCount) {
             return null;
         }
-        boolean begun = log.change("cannot begin at offset " + offset, target -> {
-            if (activeToo) {
+        boolean advanced = log.change("cannot advance the log start offset to " + offset, target -> {
+            if (includeActiveSegment) {
                 target.deleteSegmentsBefore(offset);
             } else {
                 target.advanceLogStart(offset);
             }
         });
-        if (!begun) {
+        if (!advanced) {
             return null;
         }
         if (partition.view().snapshot() != null) {
@@ -120,7 +124,7 @@ public final class LogMaintenance {
         }
     }
 
-    /** Gives up what only a log in use needs, if this one was not written to since the last call. */
+    /** Releases the memory that only an active log needs, if nothing was written since the last call. */
     public void releaseIndexesIfIdle() {
         owner.assertOwned();
         if (log.isUsable() && !partition.isClosing() && !partition.hasStagedAppends()) {
@@ -130,7 +134,7 @@ public final class LogMaintenance {
         }
     }
 
-    /** What a compaction of the log works on; null if none may begin now. */
+    /** Captures the input of a compaction. Returns null if none may start now. */
     public @Nullable CompactionInput beginCompaction() throws LogFailedException {
         owner.assertOwned();
         PartitionLog current = log.log();
@@ -139,7 +143,7 @@ public final class LogMaintenance {
                 : compaction.begin(current, partition.isFullyReplicated());
     }
 
-    /** Has readers find what a compaction wrote instead of what it read. */
+    /** Switches readers from the old segments to the compacted one. */
     public void publishCompacted(SegmentReplacement replacement) throws LogFailedException {
         owner.assertOwned();
         partition.writeStaged();
@@ -147,7 +151,7 @@ public final class LogMaintenance {
         publishLog();
     }
 
-    /** The compacted segment has its names; returns the segments that can go. */
+    /** Ends the replacement after the compacted segment was renamed. Returns the segments to delete. */
     public @Nullable SegmentDeletion finishCompacted() throws LogFailedException {
         owner.assertOwned();
         partition.writeStaged();

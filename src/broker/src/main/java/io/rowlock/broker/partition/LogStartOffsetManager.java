@@ -13,9 +13,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Has logs begin later, for those who delete records: first the data directory keeps the new start, then the partition's owner
- * takes it over, and last the files go. So no crash brings records back that somebody was told are gone. What is asked for
- * while the directory is being written goes into the next write. Thread-safe.
+ * Advances log start offsets, for DeleteRecords, retention and followers.
+ *
+ * <p>The new offset is checkpointed first, then applied by the partition's owner, and the segment files are deleted
+ * last. A crash therefore never restores records whose deletion was acknowledged. Requests that arrive during a
+ * checkpoint write share the next one. Thread-safe.
  */
 public final class LogStartOffsetManager {
 
@@ -27,10 +29,11 @@ public final class LogStartOffsetManager {
     private final Batcher<Request> batcher;
 
     /**
-     * Somebody's wish.
+     * A request to advance one log start offset.
      *
-     * @param truncationCount how often the log had been cut when the offset was chosen; after another cut it may lie beyond the log's end
-     * @param includeActiveSegment whether at the log's end the active segment goes as well
+     * @param truncationCount the log's count when the offset was chosen; after another truncation the offset may be
+     *     beyond the log's end
+     * @param includeActiveSegment whether to remove the active segment too if {@code offset} is the log end offset
      */
     record Request(
             Partition partition,
@@ -46,34 +49,36 @@ public final class LogStartOffsetManager {
     }
 
     /**
-     * Has the partition's log begin at {@code offset} or later. Completes when it does, durably, or when that is out of date: the
-     * log was cut since, as a follower does, or the partition is not served here any more, which its view tells. Completes with
-     * an {@link IOException} if the directory cannot be written.
+     * Advances the log start offset to at least {@code offset}. Completes when that is durable, or with an
+     * {@link IOException} if the checkpoint cannot be written. Also completes normally if the log was truncated
+     * meanwhile or the replica is no longer served.
      *
-     * @param log for which the offset was chosen
-     * @param offset not above the high watermark
+     * @param log the snapshot in which the offset was chosen
+     * @param offset at most the high watermark
      */
     public CompletionStage<Void> raise(Partition partition, LogSnapshot log, long offset) {
         return raise(new Request(partition, offset, log.truncationCount(), false, new CompletableFuture<>()));
     }
 
     /**
-     * Has a partition that this node leads begin at {@code offset} or later, on all replicas that may lead next: where one of them
-     * still has what comes before, a failover would bring it back. Never fails: what the directory does not take is
-     * KAFKA_STORAGE_ERROR, and the end of the leadership NOT_LEADER_OR_FOLLOWER. Any thread; completes on the owner, or where the
-     * directory is written.
+     * Deletes the records before {@code offset} on the leader, and waits for the maximal ISR, so that a failover cannot
+     * restore them.
      *
-     * @param log for which the offset was chosen
-     * @param offset not above the high watermark
-     * @param followerTimeout ends the wait for followers with REQUEST_TIMED_OUT. It does not end the wait for the leader's own disk
-     * @return whoever completes it himself, because his time is up, waits no more; the log begins there all the same
+     * <p>Never completes exceptionally. A failed checkpoint write gives KAFKA_STORAGE_ERROR, and a leader change
+     * NOT_LEADER_OR_FOLLOWER. Any thread; completes on the owner or on the disk pool.
+     *
+     * @param log the snapshot in which the offset was chosen
+     * @param offset at most the high watermark
+     * @param followerTimeout ends the wait for followers with REQUEST_TIMED_OUT. It does not end the wait for the
+     *     leader's own disk
+     * @return the caller may complete it to stop waiting; the records are deleted anyway
      */
     public CompletableFuture<DeleteRecordsOutcome> deleteRecords(
             Partition partition, LogSnapshot log, long offset, CompletionStage<?> followerTimeout) {
         CompletableFuture<DeleteRecordsOutcome> outcome = new CompletableFuture<>();
-        CompletionStage<Void> here =
+        CompletionStage<Void> local =
                 offset <= log.startOffset() ? CompletableFuture.completedFuture(null) : raise(partition, log, offset);
-        here.whenComplete((done, failure) -> {
+        local.whenComplete((done, failure) -> {
             if (failure == null) {
                 partition.owner().execute(partition, () -> {
                     partition.awaitLowWatermark(offset, outcome);
@@ -92,7 +97,7 @@ public final class LogStartOffsetManager {
         return outcome;
     }
 
-    /** As {@link #raise}; at the log's end, an active segment that nobody appended to since goes as well. */
+    /** Like {@link #raise}, but also removes the active segment if {@code offset} is still the log end offset. */
     public CompletionStage<Void> dropSegmentsBefore(Partition partition, LogSnapshot log, long offset) {
         return raise(new Request(partition, offset, log.truncationCount(), true, new CompletableFuture<>()));
     }

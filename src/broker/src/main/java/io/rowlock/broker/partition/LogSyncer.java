@@ -15,25 +15,25 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The syncs of one partition's log: beside its appends, one at a time. Whatever is written while one runs is covered by the
- * next. Confined to the partition's owner, but for the sync itself.
+ * Schedules the syncs of one partition's log. One sync runs at a time, concurrently with appends, and the next one
+ * covers all writes made meanwhile. Confined to the partition's owner, except for the sync itself.
  */
 final class LogSyncer {
 
-    /** Whose log it is. Called on the owner. */
+    /** Callbacks to the log's replica, called on the owner. */
     interface Listener {
 
-        /** The sync of {@code log} is over; {@code failure} is null if all that it covered is durable now. */
+        /** A sync of {@code log} ended. If {@code failure} is null, everything that it covered is durable. */
         void onSynced(PartitionLog log, @Nullable IOException failure);
 
-        /** How many appends are written and wait for a sync. */
+        /** The number of written appends that are not acknowledged yet. */
         int waitingAppends();
 
-        /** No sync is under way any more, or the time for one has come. */
+        /** Asks for a call of {@link LogSyncer#startIfDue}, because a sync ended or a timer fired. */
         void syncIfDue(boolean timeIsUp);
     }
 
-    /** So that no sum of times overflows; one sync more in a year is none too many. */
+    /** Limits {@code flush.ms}, so that deadlines do not overflow. */
     private static final Duration LONGEST_AGE = Duration.ofDays(365);
 
     private final PartitionOwner owner;
@@ -42,31 +42,36 @@ final class LogSyncer {
     private final Listener listener;
     private final List<Runnable> whenIdle = new ArrayList<>();
     private boolean inFlight;
-    /** Of the timer that counts; earlier ones find another here, and do nothing. */
+    /** The number of the current timer. Earlier timers do nothing when they fire. */
     private int timer;
 
     private boolean timerSet;
     private long timerDueNanos;
-    /** The time for a sync came while another was under way, which may not cover what it came for. */
+    /** The timer fired during a sync, which may not cover the records that the timer was set for. */
     private boolean overdue;
 
     private final GroupCommitDelay groupCommit = new GroupCommitDelay();
     private boolean groupCommitTimerSet;
 
-    /** @param pool runs syncs, which block */
-    LogSyncer(PartitionOwner owner, Executor pool, ReplicaMetrics figures, Listener partition) {
+    /** @param pool runs the blocking syncs */
+    LogSyncer(PartitionOwner owner, Executor pool, ReplicaMetrics metrics, Listener listener) {
         this.owner = owner;
-        this.metrics = figures;
+        this.metrics = metrics;
         this.pool = pool;
-        this.listener = partition;
+        this.listener = listener;
     }
 
-    /** Whether a sync is under way, or something waits for none to be: it must not wait for ever. */
+    /**
+     * Whether a sync is running, or tasks wait for one to end. No new sync starts then, so that those tasks do not
+     * starve.
+     */
     boolean busy() {
         return inFlight || !whenIdle.isEmpty();
     }
 
-    /** Runs {@code task} when no sync is under way: at once, or when the present one is over and its outcome known. */
+    /**
+     * Runs {@code task} at once if no sync is running, otherwise after the result of the running sync was processed.
+     */
     void whenIdle(Runnable task) {
         if (busy()) {
             whenIdle.add(task);
@@ -75,10 +80,7 @@ final class LogSyncer {
         }
     }
 
-    /**
-     * Has {@link Listener#syncIfDue} called when a record that is unsynced now is {@code maxAgeMillis} old; to be told of again
-     * and again, also with another age.
-     */
+    /** Calls {@link Listener#syncIfDue} after {@code maxAgeMillis}, unless an earlier timer is set. */
     private void setTimer(long maxAgeMillis) {
         Duration age = Duration.ofMillis(Math.min(maxAgeMillis, LONGEST_AGE.toMillis()));
         long due = owner.nowNanos() + age.toNanos();
@@ -97,12 +99,12 @@ final class LogSyncer {
         });
     }
 
-    /** Whether to leave the next sync until more appends have come; {@link Listener#syncIfDue} is then called in time. */
+    /** Whether to delay the next sync for more appends. If so, {@link Listener#syncIfDue} is called by the deadline. */
     private boolean delayForGroupCommit(boolean anyUnsynced) {
         long now = owner.nowNanos();
         boolean waits = groupCommit.shouldDelay(listener.waitingAppends(), now);
-        // While everything is synced, whoever writes next looks again. What is not has to become visible, though nobody
-        // may be waiting for it.
+        // If everything is synced, the next write checks again. Unsynced records need the timer to become visible, even
+        // if no append waits for them.
         if (waits && anyUnsynced && !groupCommitTimerSet) {
             groupCommitTimerSet = true;
             owner.scheduleSoon(Duration.ofNanos(groupCommit.deadlineNanos() - now), () -> {
@@ -113,7 +115,7 @@ final class LogSyncer {
         return waits;
     }
 
-    /** Starts a sync if {@code policy} says that it is time for one, and none is under way. */
+    /** Starts a sync if {@code policy} requires one and none is running. */
     void startIfDue(PartitionLog log, FlushPolicy policy, boolean timeIsUp) throws LogFailedException {
         if (!busy() && (timeIsUp || isDue(log, policy))) {
             SyncRequest request = log.captureSync();
@@ -127,7 +129,7 @@ final class LogSyncer {
         LogView written = log.view();
         long durable = log.durableEndOffset();
         if (durable < written.segmentBaseOffset(written.segmentCount() - 1)) {
-            // A closed segment.
+            // A rolled segment is not synced yet.
             return true;
         }
         long unsynced = written.logEndOffset() - durable;
@@ -140,7 +142,7 @@ final class LogSyncer {
         return unsynced >= policy.everyMessages();
     }
 
-    /** Starts the sync that was captured from {@code log}; none may be under way. */
+    /** Starts a sync that was captured from {@code log}. No other sync may be running. */
     void start(PartitionLog log, SyncRequest request) {
         inFlight = true;
         long begin = owner.nowNanos();
@@ -157,7 +159,7 @@ final class LogSyncer {
         } catch (IOException e) {
             return e;
         } catch (RuntimeException | Error e) {
-            // Whatever it was: nobody knows what is on the disk, and the owner must hear of it.
+            // The state of the disk is unknown after any exception, so the owner must see a failure.
             return new IOException(e.toString(), e);
         }
     }
@@ -177,7 +179,7 @@ final class LogSyncer {
                 overdue = false;
                 listener.syncIfDue(timeIsUp);
             } else {
-                // These write indexes and close files, which is not for whoever happens to run the owner now.
+                // These tasks write indexes and close files. They must not run inline on the caller's thread.
                 owner.execute(this::runWaiting);
             }
         }
@@ -190,12 +192,14 @@ final class LogSyncer {
         listener.syncIfDue(false);
     }
 
-    /** Tells the log, also one that is no longer served: the request holds references on its files. */
+    /**
+     * Passes the result to the log even if it is no longer served, because the request holds references to its files.
+     */
     private static @Nullable IOException complete(
             PartitionLog log, SyncRequest request, @Nullable IOException failure) {
         try {
             log.completeSync(request, failure);
-            // Beside a cut a file may be gone: that tells nothing of the disk.
+            // A concurrent truncation may have deleted a file, which is not a disk failure.
             return log.isFailed() ? failure : null;
         } catch (IOException e) {
             return failure == null ? e : failure;

@@ -342,7 +342,7 @@ public final class Partition {
 
         @Override
         public void onDiskFull() {
-            appends.rejectStaged(ErrorCode.KAFKA_STORAGE_ERROR, "the disk of the node is full");
+            appends.rejectStaged(ErrorCode.KAFKA_STORAGE_ERROR, "the node's disk is full");
         }
 
         @Override

@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition's part of a produce request on its way through the owner. Holds a reference to the records until the log has
- * taken or refused them; completes exactly once, on the owner's thread.
+ * One partition's batch of a produce request. Holds a reference to the records until the log has staged or rejected
+ * them. Completes exactly once, on the owner.
  */
 public final class PartitionAppend {
 
-    /** Kafka's {@code acks}: wait for every in-sync replica. */
+    /** The value of {@code acks} that waits for the whole ISR. */
     public static final short ACKS_ALL = -1;
 
     private final Partition partition;
@@ -25,16 +25,16 @@ public final class PartitionAppend {
     private long lastOffset = -1;
     private long logAppendTime = -1;
     private boolean released;
-    /** Null once it has run, and where nobody wants to know. */
+    /** Null if unset or already run. */
     private @Nullable Runnable onRecordsReleased;
-    /** Null unless this one is timed. */
+    /** Null unless {@link #measure} was called. */
     private @Nullable AppendTimer timer;
 
     /**
-     * Takes over the caller's reference to {@code records}, one validated batch.
+     * Takes over the caller's reference to {@code records}, which is one validated batch.
      *
      * @param acks 0, 1 or {@link #ACKS_ALL}
-     * @param deadlineNanos monotonic time after which waiting for other replicas ends with REQUEST_TIMED_OUT
+     * @param deadlineNanos the monotonic time at which the wait for followers ends with REQUEST_TIMED_OUT
      */
     public PartitionAppend(
             Partition partition, ByteBuf records, short acks, long deadlineNanos, Consumer<AppendOutcome> completion) {
@@ -45,21 +45,21 @@ public final class PartitionAppend {
         this.completion = completion;
     }
 
-    /** Has the time from now on measured; to be called before it is handed over. */
+    /** Records this append's stages in the produce latency metrics. Call it before {@link PartitionOwner#append}. */
     public void measure() {
         timer = new AppendTimer(partition.owner(), partition.metrics());
     }
 
     /**
-     * Has {@code action} run once, on the owner's thread, when the log holds the records in memory no longer: they are written,
-     * or refused. That is before the append completes, which may have to wait for other replicas. To be called before it is
-     * handed over.
+     * Runs {@code action} once, on the owner, when the records are written or rejected and so no longer held in memory.
+     * That happens before the append completes, which may wait for followers. Call it before
+     * {@link PartitionOwner#append}.
      */
     public void onRecordsReleased(Runnable action) {
         onRecordsReleased = action;
     }
 
-    /** The log has written or refused the records. */
+    /** Called when the log has written or rejected the records. */
     void notifyRecordsReleased() {
         Runnable action = onRecordsReleased;
         if (action != null) {
@@ -97,14 +97,17 @@ public final class PartitionAppend {
         return nowNanos - deadlineNanos >= 0;
     }
 
-    /** Takes what the log decided; returns whether that waits for the log's next write. */
+    /**
+     * Applies the result of staging. Returns true if the append now waits for the next write, and false if it was
+     * rejected.
+     */
     boolean accept(StageResult result) {
-        if (result instanceof StageResult.Rejected refusal) {
-            reject(refusal.error(), refusal.message());
+        if (result instanceof StageResult.Rejected rejected) {
+            reject(rejected.error(), rejected.message());
             return false;
         }
-        if (result instanceof StageResult.Staged given) {
-            assign(given.baseOffset(), given.lastOffset(), given.logAppendTime());
+        if (result instanceof StageResult.Staged staged) {
+            assign(staged.baseOffset(), staged.lastOffset(), staged.logAppendTime());
         } else if (result instanceof StageResult.Duplicate original) {
             assign(original.baseOffset(), original.lastOffset(), original.logAppendTime());
         }

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** Counts the partitions of a node as they are at this moment. Made for each look; used by one thread. */
+/** Computes the partition gauges for one metrics scrape. Not thread-safe. */
 final class PartitionGauges {
 
     private final int nodeId;
@@ -48,16 +48,16 @@ final class PartitionGauges {
         }
     }
 
-    private void count(PartitionInfo agreed, PartitionSettings settings) {
-        if (agreed.leader() != nodeId) {
+    private void count(PartitionInfo info, PartitionSettings settings) {
+        if (info.leader() != nodeId) {
             return;
         }
-        int inSync = agreed.inSyncReplicas().size();
-        underReplicated += inSync < agreed.originalReplicas().size() ? 1 : 0;
-        underMinIsr += inSync < LeaderRole.minIsr(agreed, settings.minInSyncReplicas()) ? 1 : 0;
+        int inSync = info.inSyncReplicas().size();
+        underReplicated += inSync < info.originalReplicas().size() ? 1 : 0;
+        underMinIsr += inSync < LeaderRole.minIsr(info, settings.minInSyncReplicas()) ? 1 : 0;
     }
 
-    /** By topic. */
+    /** The log sizes by topic id. */
     Map<UUID, Long> logBytes() {
         return logBytes;
     }

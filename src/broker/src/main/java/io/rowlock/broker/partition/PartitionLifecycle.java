@@ -59,7 +59,7 @@ final class PartitionLifecycle {
         if (isOffline()) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "Partition {0} is no longer offline: the disk has space for it",
+                    "Partition {0} is no longer offline: the disk has space again",
                     partition);
         }
         log.attach(opened);
@@ -81,8 +81,8 @@ final class PartitionLifecycle {
         if (!isOffline()) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Partition {0} is offline: the disk is too full to open its log: {1}. It is opened once there is space:"
-                            + " add some, or reassign partitions to other nodes.",
+                    "Partition {0} is offline: the disk is too full to open its log: {1}. Add disk space, or "
+                            + "reassign partitions to other nodes. The log opens automatically once there is space.",
                     partition,
                     cause.getMessage());
             stopServing(Status.OFFLINE, "the partition is offline on this node: its disk is full");

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens, closes and deletes the logs behind partitions, on a pool of disk threads. What happens to one directory happens in
- * the order in which it was asked for, also across a topic that was deleted and one created with its name. Thread-safe.
+ * Opens, closes and deletes partition logs on the disk pool. Operations on one directory run in submission order, even
+ * if a topic is deleted and re-created with the same name. Thread-safe.
  */
 public final class PartitionLogManager {
 
@@ -51,17 +51,20 @@ public final class PartitionLogManager {
     private final LogTaskQueue queue;
     private final ProducerStateConfig producerConfig;
     private final LogLoadingProgress progress;
-    /** By directory name: what was asked for last and is under way. */
+    /** The last unfinished operation, by lower-case directory name. */
     private final Map<String, CompletableFuture<Void>> lastOperations = new ConcurrentHashMap<>();
 
-    /** Whose logs are open. A checkpoint of another would be taken for that of the next log of its name. */
+    /**
+     * The partitions with open logs. Only these are checkpointed, because a stale entry would apply to the next log of
+     * that name.
+     */
     private final Set<PartitionKey> open = new HashSet<>();
 
     private final Map<TopicPartition, Checkpoint> closed = new HashMap<>();
     private boolean allClean = true;
 
     /**
-     * @param diskPool runs what blocks, recovery above all: its threads recover as many logs at once
+     * @param diskPool runs blocking work, and recovers one log per thread
      * @param diskThreads the number of threads in {@code diskPool}
      */
     public PartitionLogManager(
@@ -78,11 +81,11 @@ public final class PartitionLogManager {
     }
 
     /**
-     * Opens the partition's log and hands it to the owner; completes when that has it, or has taken note of the failure. Where only
-     * the disk is full, it is tried again until the log is open or the partition has ended.
+     * Opens the partition's log. Completes when the owner has received the log or the failure. If the disk is full,
+     * retries until the log is open or the replica is closed.
      *
-     * @param failedBefore whether the cluster knows the replica as one that failed, maybe in an earlier process: then the page cache
-     *     is not believed
+     * @param failedBefore whether the metadata lists the replica as offline, possibly from an earlier process; recovery
+     *     then does not trust the page cache
      */
     CompletableFuture<Void> open(Partition partition, boolean failedBefore) {
         progress.requested();
@@ -90,7 +93,8 @@ public final class PartitionLogManager {
                     long scannedBytes = 0;
                     try {
                         if (partition.view().status().isTerminal()) {
-                            // It ended while this waited for another try. What is there now may be somebody else's.
+                            // The replica was closed while this waited. The directory may belong to another replica
+                            // now.
                             return CompletableFuture.completedFuture(null);
                         }
                         if (failedBefore) {
@@ -118,13 +122,13 @@ public final class PartitionLogManager {
                         progress.opened(scannedBytes);
                     }
                 })
-                // An error, such as a heap too small to recover the log, must not be met by silence.
+                // Also handles an Error, such as a heap too small to recover the log.
                 .exceptionallyCompose(failure ->
                         partition.owner().run(partition, () -> partition.fail("cannot open its log", failure)));
     }
 
     private void openAgain(Partition partition, boolean failedBefore) {
-        // The partition hears what comes of it, and nobody else waits for that.
+        // The partition receives the result, and no caller waits for it.
         var unused = open(partition, failedBefore);
     }
 
@@ -133,13 +137,15 @@ public final class PartitionLogManager {
         try {
             return directory.openLog(name, key.topicId(), config, producerConfig);
         } catch (InconsistentTopicIdException e) {
-            // Of a topic that the metadata no longer knows. It may yet be wanted: PostgreSQL can have been restored.
-            Path aside = directory.renameAsStray(name);
+            // The directory belongs to a topic that the metadata no longer has. It may still be needed if PostgreSQL
+            // was restored.
+            Path stray = directory.renameAsStray(name);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0}. It was moved to {1} to make room for the topic of that name. It may be the only copy of its records.",
+                    "{0}. The directory was moved to {1} to make room for the topic of that name. It may be "
+                            + "the only copy of its records.",
                     e.getMessage(),
-                    aside);
+                    stray);
             return directory.openLog(name, key.topicId(), config, producerConfig);
         }
     }
@@ -181,24 +187,24 @@ public final class PartitionLogManager {
                 });
     }
 
-    /** Stops serving the partition of a deleted topic and removes its files. */
+    /** Stops serving a partition of a deleted topic, and removes its files. */
     CompletableFuture<Void> delete(Partition partition) {
         return end(partition, Status.DELETED, "the topic was deleted");
     }
 
-    /** Stops serving a partition that other nodes have now, and removes its files. */
+    /** Stops serving a partition that was reassigned to other nodes, and removes its files. */
     CompletableFuture<Void> remove(Partition partition) {
         return end(partition, Status.CLOSED, "the partition was moved to other nodes");
     }
 
-    private CompletableFuture<Void> end(Partition partition, Status status, String why) {
+    private CompletableFuture<Void> end(Partition partition, Status status, String reason) {
         return inOrder(partition.key(), executor -> {
                     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
                     partition
                             .owner()
                             .execute(
                                     partition,
-                                    () -> partition.lifecycle().delete(status, why, () -> done.complete(null)));
+                                    () -> partition.lifecycle().delete(status, reason, () -> done.complete(null)));
                     return done.thenRunAsync(() -> removeFiles(partition.key()), executor);
                 })
                 .exceptionally(failure -> {
@@ -207,7 +213,6 @@ public final class PartitionLogManager {
                 });
     }
 
-    /** Whoever waits for all partitions waits for this one no longer. */
     private static void logFailure(String what, Partition partition, Throwable failure) {
         LOG.log(System.Logger.Level.ERROR, "Cannot " + what + " the log of partition " + partition, failure);
     }
@@ -219,7 +224,7 @@ public final class PartitionLogManager {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "The files of deleted partition {0} could not be removed: {1}. Remove them by hand.",
+                    "Cannot remove the files of deleted partition {0}: {1}. Remove them manually.",
                     key,
                     e.getMessage());
         }
@@ -245,9 +250,10 @@ public final class PartitionLogManager {
     }
 
     /**
-     * After all were closed: writes down that nothing needs recovery, if that is so.
+     * Writes the checkpoints after all logs were closed. Also writes the clean-shutdown marker if all of them closed
+     * cleanly.
      *
-     * @param brokerEpoch of this process
+     * @param brokerEpoch the broker epoch of this process
      */
     synchronized void markCleanShutdown(long brokerEpoch) {
         try {
@@ -258,21 +264,24 @@ public final class PartitionLogManager {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Cannot note the clean stop: {0}. Nothing is lost; the next start looks at the logs as after a crash.",
+                    "Cannot record the clean shutdown: {0}. No data is lost, but the next start runs log "
+                            + "recovery.",
                     e.getMessage());
         }
     }
 
-    /** Makes the new starts durable of those logs that are still open and were not cut since. */
-    synchronized void raiseLogStarts(List<LogStartOffsetManager.Request> raises) throws IOException {
-        directory.raiseLogStarts(raises.stream()
-                .filter(raise -> open.contains(raise.partition().key()))
-                .map(raise -> new LogStartUpdate(
-                        directoryOf(raise.partition().key()), raise.offset(), raise.truncationCount()))
+    /**
+     * Checkpoints the new log start offsets of the logs that are still open and were not truncated since the request.
+     */
+    synchronized void raiseLogStarts(List<LogStartOffsetManager.Request> requests) throws IOException {
+        directory.raiseLogStarts(requests.stream()
+                .filter(request -> open.contains(request.partition().key()))
+                .map(request -> new LogStartUpdate(
+                        directoryOf(request.partition().key()), request.offset(), request.truncationCount()))
                 .toList());
     }
 
-    /** Makes the checkpoints durable of those logs that are still open. */
+    /** Writes the checkpoints of the logs that are still open. */
     public synchronized void writeCheckpoints(Map<PartitionKey, Checkpoint> checkpoints) throws IOException {
         Map<TopicPartition, Checkpoint> byDirectory = new HashMap<>();
         checkpoints.forEach((key, checkpoint) -> {
@@ -287,7 +296,7 @@ public final class PartitionLogManager {
         return queue;
     }
 
-    /** Closes the files that were not used since the last call; blocks. */
+    /** Closes the files that were not used since the last call. Blocks. */
     public void closeIdleFiles() {
         directory.closeIdleFiles();
     }
@@ -298,12 +307,12 @@ public final class PartitionLogManager {
         return directory.newCompaction(input, range, config, offsets, bufferBytes);
     }
 
-    /** Up to where the partition's log was compacted. */
+    /** The offset up to which the partition's log is compacted. */
     public long cleanedUntil(PartitionKey key) {
         return directory.cleanedUntil(directoryOf(key));
     }
 
-    /** Notes durably how far a log is compacted, if it is still open. */
+    /** Persists the offset up to which a log is compacted, if the log is still open. */
     public synchronized void writeCleanerCheckpoint(PartitionKey key, long offset) throws IOException {
         if (open.contains(key)) {
             directory.writeCleanerCheckpoint(directoryOf(key), offset);
@@ -314,7 +323,7 @@ public final class PartitionLogManager {
         return new TopicPartition(key.topic(), key.index());
     }
 
-    /** Starts {@code work} on the disk pool when everything asked for this directory before is done. */
+    /** Starts {@code work} on the disk pool after all earlier operations on this directory. */
     private CompletableFuture<Void> inOrder(PartitionKey key, Function<Executor, CompletableFuture<Void>> work) {
         return queue.submit(key.topic(), executor -> inOrder(key, executor, () -> work.apply(executor)));
     }
@@ -327,7 +336,7 @@ public final class PartitionLogManager {
             CompletableFuture<Void> before = last == null ? CompletableFuture.completedFuture(null) : last;
             return before.handle((done, failure) -> null).thenComposeAsync(any -> work.get(), executor);
         });
-        // A later task for the directory may have taken its place meanwhile, and stays.
+        // Removes the entry only if no later operation has replaced it.
         return next.whenComplete((done, failure) -> lastOperations.remove(folded, next));
     }
 }

@@ -4,10 +4,10 @@ import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has of a partition that a client named.
+ * The result of looking up a partition on this node.
  *
- * @param partition this node's replica, whatever its status, or null
- * @param error why there is none; NONE otherwise
+ * @param partition this node's replica in any status, or null
+ * @param error the reason that there is no replica, otherwise NONE
  */
 public record PartitionLookup(@Nullable Partition partition, ErrorCode error) {
 
@@ -15,7 +15,10 @@ public record PartitionLookup(@Nullable Partition partition, ErrorCode error) {
         return new PartitionLookup(null, error);
     }
 
-    /** What to tell a client that means the leader of this epoch (-1 for any; KIP-320); NONE if this replica is it. */
+    /**
+     * NONE if this replica is the leader in {@code expectedEpoch} (-1 for any, KIP-320), otherwise the error for the
+     * client.
+     */
     public ErrorCode checkLeader(int expectedEpoch) {
         return partition == null ? error : partition.view().checkLeader(expectedEpoch);
     }

@@ -13,10 +13,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** One owner and the partitions that have something to do on it: writes once for everything that is queued. */
+/**
+ * Runs the tasks of a fixed share of this node's partitions, one task at a time, so that partition state needs no
+ * locks.
+ *
+ * <p>All queued appends are staged first. Each partition then writes its batches with one write.
+ */
 public final class PartitionOwner {
 
-    /** How late a produce request may learn that its time is up. */
+    /** The maximum delay in noticing that a produce request has timed out. */
     private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(100);
 
     private final OwnerExecutor executor;
@@ -26,18 +31,18 @@ public final class PartitionOwner {
     private List<Partition> toWrite = new ArrayList<>();
     private final Set<Partition> waiting = new LinkedHashSet<>();
 
-    /** @param moments counts waits of a few milliseconds, best on the thread that asks */
-    public PartitionOwner(OwnerExecutor executor, Clock clock, Scheduler scheduler, Scheduler moments) {
+    /** @param shortScheduler times delays of a few milliseconds, preferably on the calling thread */
+    public PartitionOwner(OwnerExecutor executor, Clock clock, Scheduler scheduler, Scheduler shortScheduler) {
         this.executor = executor;
         this.clock = clock;
         this.scheduler = scheduler;
-        this.shortScheduler = moments;
+        this.shortScheduler = shortScheduler;
     }
 
     /**
-     * Hands over appends, all to partitions of this owner: one hand-over per request, whatever it holds. Any thread.
+     * Submits the appends of one produce request, all to partitions of this owner, as one task. Any thread.
      *
-     * @param host where the caller runs, see {@link OwnerExecutor#execute(Runnable, Executor)}
+     * @param host the caller's executor, see {@link OwnerExecutor#execute(Runnable, Executor)}
      */
     public void append(List<PartitionAppend> appends, Executor host) {
         executor.execute(
@@ -50,20 +55,20 @@ public final class PartitionOwner {
     }
 
     /**
-     * What a follower asked for of one partition: it has everything before that offset.
+     * One partition of a follower's fetch request.
      *
-     * @param leaderEpoch under which it follows
-     * @param offset up to which its log agrees with this one
-     * @param logStart where its log begins
+     * @param leaderEpoch the follower's current leader epoch
+     * @param offset the fetch offset; below it the follower's log matches the leader's
+     * @param logStart the follower's log start offset
      */
     public record FollowerFetch(Partition partition, int leaderEpoch, long offset, long logStart) {}
 
     /**
-     * Hands over what one request of a follower acknowledges, all of partitions of this owner. Any thread.
+     * Submits the fetch offsets of one follower request, all for partitions of this owner. Any thread.
      *
-     * @param session of the follower, which the partitions are of from now on
-     * @param nowNanos when the request came, monotonic
-     * @param host where the caller runs, see {@link OwnerExecutor#execute(Runnable, Executor)}
+     * @param session the follower's session, to which these partitions now belong
+     * @param nowNanos the monotonic time at which the request arrived
+     * @param host the caller's executor, see {@link OwnerExecutor#execute(Runnable, Executor)}
      */
     public void onFollowerFetch(FollowerSession session, List<FollowerFetch> fetched, long nowNanos, Executor host) {
         executor.execute(
@@ -76,26 +81,29 @@ public final class PartitionOwner {
                 host);
     }
 
-    /** Hands over that a follower left partitions of this owner out of its session. Any thread; {@code host} is where it runs. */
+    /**
+     * Reports that a follower removed partitions of this owner from its fetch session. Any thread; {@code host} is the
+     * caller's executor.
+     */
     public void onFollowerLeft(FollowerSession session, List<Partition> left, Executor host) {
         executor.execute(
                 () -> left.forEach(partition -> guard(partition, () -> partition.onFollowerLeft(session))), host);
     }
 
-    /** Has each look which followers have fallen behind. Any thread. */
+    /** Checks the ISR of each partition for lagging and caught-up followers. Any thread. */
     public void checkIsr(List<Partition> led, Duration lagMax) {
         executor.execute(() -> led.forEach(partition -> guard(partition, () -> partition.checkIsr(lagMax))));
     }
 
     private static void stage(PartitionAppend append) {
         try {
-            AppendTimer times = append.timer();
-            if (times != null) {
-                times.onDequeued();
+            AppendTimer timer = append.timer();
+            if (timer != null) {
+                timer.onDequeued();
             }
             append.partition().stage(append);
         } catch (RuntimeException | Error e) {
-            append.partition().fail("a rule of the log was broken", e);
+            append.partition().fail("internal error", e);
             append.reject(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
         }
     }
@@ -105,22 +113,22 @@ public final class PartitionOwner {
         executor.execute(task);
     }
 
-    /** Runs a task on the owner that does not block, perhaps on the caller's own thread. Any thread. */
+    /** Runs a non-blocking task on the owner, possibly on the caller's thread. Any thread. */
     void executeInline(Runnable task) {
         executor.execute(task, Runnable::run);
     }
 
-    /** Runs what concerns {@code partition} on the owner; a defect that it meets takes that partition offline. Any thread. */
+    /** Runs a task of {@code partition} on the owner. An exception takes that partition offline. Any thread. */
     public void execute(Partition partition, Runnable task) {
         executor.execute(() -> guard(partition, task));
     }
 
-    /** As {@link #execute(Partition, Runnable)}, for a task that does not block and so may run on {@code host}. */
+    /** Like {@link #execute(Partition, Runnable)}, for a non-blocking task that may run on {@code host}. */
     void execute(Partition partition, Runnable task, Executor host) {
         executor.execute(() -> guard(partition, task), host);
     }
 
-    /** As {@link #execute(Partition, Runnable)}; completes when the task has run, however it ended: a defect is settled too. */
+    /** Like {@link #execute(Partition, Runnable)}. Completes normally after the task, even if it threw. */
     CompletableFuture<Void> run(Partition partition, Runnable task) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         execute(partition, task);
@@ -129,10 +137,13 @@ public final class PartitionOwner {
     }
 
     void assertOwned() {
-        assert executor.isOwner() : "partition state touched outside its owner";
+        assert executor.isOwner() : "partition state accessed outside its owner";
     }
 
-    /** Has {@link Partition#runQueuedWrite} called once everything queued now is staged. Once per partition. */
+    /**
+     * Calls {@link Partition#runQueuedWrite} after all currently queued appends are staged. Call it once per partition
+     * and write.
+     */
     void writeSoon(Partition partition) {
         if (toWrite.isEmpty()) {
             executor.afterQueued(this::writeAll);
@@ -147,18 +158,20 @@ public final class PartitionOwner {
     }
 
     /**
-     * A defect that one partition meets must not reach the others. Nor must an error, such as memory that ran out, leave anybody
-     * waiting for what is half done: whoever waits hears that the partition is offline.
+     * Takes the partition offline if the task throws, so that other partitions are not affected. This includes an Error
+     * such as OutOfMemoryError, which would otherwise leave the partition's requests waiting forever.
      */
     private static void guard(Partition partition, Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            partition.fail("a rule of the log was broken", e);
+            partition.fail("internal error", e);
         }
     }
 
-    /** Has {@link Partition#expireAppends} called from time to time until nothing waits there. */
+    /**
+     * Calls {@link Partition#expireAppends} periodically, until the partition has no waiting {@code acks=all} append.
+     */
     void watchForExpiry(Partition partition) {
         if (waiting.add(partition) && waiting.size() == 1) {
             expireLater();
@@ -191,7 +204,7 @@ public final class PartitionOwner {
         scheduler.schedule(delay, () -> executor.execute(task));
     }
 
-    /** As {@link #schedule}, for a task that does not block, after a few milliseconds at most. */
+    /** Like {@link #schedule}, for a non-blocking task and a delay of a few milliseconds. */
     void scheduleSoon(Duration delay, Runnable task) {
         shortScheduler.schedule(delay, () -> executeInline(task));
     }

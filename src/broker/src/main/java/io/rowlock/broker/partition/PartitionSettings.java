@@ -8,14 +8,14 @@ import io.rowlock.protocol.record.RecordContentValidator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topic's settings mean for one of its partitions.
+ * The settings of a partition, derived from its topic's configuration.
  *
- * @param validator of produced batches' headers
- * @param records what the records of produced batches have to be
+ * @param validator validates the headers of produced batches
+ * @param records validates the records in produced batches
  * @param minInSyncReplicas {@code min.insync.replicas}
- * @param flushPolicy when the log is synced
- * @param log what the log itself needs to know
- * @param compaction how the log is compacted; null if {@code cleanup.policy} does not say so
+ * @param flushPolicy decides when the log is synced
+ * @param log the log's own configuration
+ * @param compaction null unless {@code cleanup.policy} includes {@code compact}
  */
 public record PartitionSettings(
         RecordBatchValidator validator,

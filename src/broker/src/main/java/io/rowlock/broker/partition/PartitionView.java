@@ -5,14 +5,14 @@ import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a partition's owner last published. Immutable, so any thread may read it.
+ * An immutable snapshot of a replica's state, published by its owner for all other threads.
  *
- * @param leader node id of the leader as this replica knows it, or -1
- * @param leaderEpoch of that leader
- * @param epochStartOffset where the leader's epoch begins in the log; meaningful while {@code status} is LEADING
- * @param snapshot what is on disk; null unless the log is open
- * @param highWatermark consumers see offsets below it
- * @param lastStableOffset consumers that read committed records see offsets below it; at most {@code highWatermark}
+ * @param leader the leader's node id as this replica knows it, or -1
+ * @param leaderEpoch the epoch of that leader
+ * @param epochStartOffset the first offset of the leader epoch; valid only while {@code status} is LEADING
+ * @param snapshot the written log; null unless the log is open
+ * @param highWatermark consumers see the offsets below it
+ * @param lastStableOffset {@code read_committed} consumers see the offsets below it; at most {@code highWatermark}
  */
 public record PartitionView(
         Status status,
@@ -23,16 +23,16 @@ public record PartitionView(
         long highWatermark,
         long lastStableOffset) {
 
-    /** Where a replica is in its life. */
+    /** The lifecycle state of a replica. */
     public enum Status {
         /** The log is being opened or recovered. */
         OPENING(ErrorCode.NOT_LEADER_OR_FOLLOWER),
         LEADING(ErrorCode.NONE),
-        /** Open, but another node leads or nobody does. */
+        /** The log is open, and another node is the leader or there is no leader. */
         FOLLOWING(ErrorCode.NOT_LEADER_OR_FOLLOWER),
-        /** The disk failed, its content is broken, or it is too full to open the log; an operator has to look. */
+        /** The disk failed, the log is corrupt, or the disk is too full to open the log. Needs an operator. */
         OFFLINE(ErrorCode.KAFKA_STORAGE_ERROR),
-        /** The node is stopping, or other nodes have the partition now. */
+        /** The node is stopping, or the partition was reassigned to other nodes. */
         CLOSED(ErrorCode.NOT_LEADER_OR_FOLLOWER),
         DELETED(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 
@@ -42,17 +42,20 @@ public record PartitionView(
             this.error = error;
         }
 
-        /** Whether this object will never serve again: whoever holds it looks the partition up anew. */
+        /**
+         * Whether this {@link Partition} instance will never serve again. A caller that holds it must look the
+         * partition up again.
+         */
         public boolean isTerminal() {
             return this == CLOSED || this == DELETED;
         }
 
-        /** Whether there is a log to be looked at, whoever leads. */
+        /** Whether the log can be read, as leader or follower. */
         public boolean isOpen() {
             return this == LEADING || this == FOLLOWING;
         }
 
-        /** What a client is told that asks for the leader; NONE if this is it. */
+        /** The error for a request that needs the leader; NONE on the leader. */
         public ErrorCode error() {
             return error;
         }
@@ -60,28 +63,31 @@ public record PartitionView(
 
     static final PartitionView OPENING = new PartitionView(Status.OPENING, -1, -1, 0, null, 0, 0);
 
-    /** The log of a replica that leads; fails if it does not. */
+    /** The leader's log. Throws if this replica is not the leader. */
     public LogSnapshot leaderLog() {
         if (status != Status.LEADING || snapshot == null) {
-            throw new IllegalStateException("not leading but " + status);
+            throw new IllegalStateException("the replica is not the leader, its status is " + status);
         }
         return snapshot;
     }
 
-    /** Whether this is the leader that a client means which names {@code expected} as its epoch (-1 for any), by KIP-320. */
+    /**
+     * NONE if this replica is the leader in epoch {@code expected} (-1 for any, KIP-320), otherwise the error for the
+     * client.
+     */
     public ErrorCode checkLeader(int expected) {
         return status == Status.LEADING ? checkEpoch(expected) : status.error();
     }
 
-    /** The log of a replica that is open, whoever leads; fails if it is not. */
+    /** The log of a leader or follower. Throws if the log is not open. */
     public LogSnapshot openLog() {
         if (!status.isOpen() || snapshot == null) {
-            throw new IllegalStateException("not open but " + status);
+            throw new IllegalStateException("the log is not open, the status is " + status);
         }
         return snapshot;
     }
 
-    /** As {@link #checkLeader}, for a client that a follower may serve as well (KIP-392). */
+    /** Like {@link #checkLeader}, for a request that a follower may serve too (KIP-392). */
     public ErrorCode checkReplica(int expected) {
         return status.isOpen() ? checkEpoch(expected) : status.error();
     }
@@ -93,13 +99,13 @@ public record PartitionView(
         return expected < leaderEpoch ? ErrorCode.FENCED_LEADER_EPOCH : ErrorCode.UNKNOWN_LEADER_EPOCH;
     }
 
-    /** Where what is written ends; -1 unless the log is open. */
+    /** The log end offset, or -1 if the log is not open. */
     public long endOffset() {
         return snapshot == null ? -1 : snapshot.endOffset();
     }
 
-    PartitionView withHighWatermark(long known) {
-        return new PartitionView(status, leader, leaderEpoch, epochStartOffset, snapshot, known, known);
+    PartitionView withHighWatermark(long offset) {
+        return new PartitionView(status, leader, leaderEpoch, epochStartOffset, snapshot, offset, offset);
     }
 
     PartitionView with(LogSnapshot newSnapshot) {

@@ -5,16 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The appends of one partition from being staged to being acknowledged or refused. Confined to the partition's owner. */
+/**
+ * The appends of one partition that are staged or written, but not completed yet. Confined to the partition's owner.
+ */
 final class PendingAppends {
 
     private final List<PartitionAppend> staged = new ArrayList<>();
     private final AckQueue acksOne = new AckQueue();
     private final AckQueue acksAll = new AckQueue();
-    /** The last one that is measured; null once this replica has confirmed it. */
+    /** The latest timed append; null once this replica has confirmed it. */
     private @Nullable PartitionAppend measured;
 
-    void staged(PartitionAppend append) {
+    void addStaged(PartitionAppend append) {
         staged.add(append);
     }
 
@@ -22,13 +24,13 @@ final class PendingAppends {
         return !staged.isEmpty();
     }
 
-    /** What was staged is written: it waits for its confirmation, or for none. */
+    /** Called after the staged appends were written. Completes those with {@code acks=0}, and queues the others. */
     void onWritten(long logStartOffset) {
         for (PartitionAppend append : staged) {
             append.notifyRecordsReleased();
-            AppendTimer times = append.timer();
-            if (times != null) {
-                times.onWritten();
+            AppendTimer timer = append.timer();
+            if (timer != null) {
+                timer.onWritten();
                 measured = append;
             }
             if (append.isAcksZero()) {
@@ -41,58 +43,58 @@ final class PendingAppends {
     }
 
     /**
-     * Acknowledges what this replica, or all that must, have confirmed.
+     * Acknowledges the {@code acks=1} appends below {@code localEnd}, and the {@code acks=all} appends below the high
+     * watermark.
      *
-     * @param enoughReplicas whether as many are in sync as acks=all asks for; if not, who had to know is told, as Kafka does
+     * @param localEnd the offset up to which this replica has confirmed its log
+     * @param hasMinIsr if false, those {@code acks=all} appends fail with NOT_ENOUGH_REPLICAS_AFTER_APPEND, as in Kafka
      */
-    void acknowledge(long confirmedHere, long highWatermark, long logStartOffset, boolean enoughReplicas) {
-        if (measured != null && measured.lastOffset() < confirmedHere) {
-            AppendTimer times = measured.timer();
-            if (times != null) {
-                times.onLocallyConfirmed();
+    void acknowledge(long localEnd, long highWatermark, long logStartOffset, boolean hasMinIsr) {
+        if (measured != null && measured.lastOffset() < localEnd) {
+            AppendTimer timer = measured.timer();
+            if (timer != null) {
+                timer.onLocallyConfirmed();
             }
             measured = null;
         }
-        acksOne.completeUpTo(confirmedHere, logStartOffset, ErrorCode.NONE);
+        acksOne.completeUpTo(localEnd, logStartOffset, ErrorCode.NONE);
         acksAll.completeUpTo(
-                highWatermark,
-                logStartOffset,
-                enoughReplicas ? ErrorCode.NONE : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+                highWatermark, logStartOffset, hasMinIsr ? ErrorCode.NONE : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     }
 
-    /** Refuses what is written and waits for this replica alone. */
+    /** Fails the written {@code acks=1} appends. */
     void rejectAcksOne(ErrorCode error, String message) {
         acksOne.rejectAll(error, message);
     }
 
-    /** Refuses what is written and waits for all replicas. */
+    /** Fails the written {@code acks=all} appends. */
     void rejectAcksAll(ErrorCode error, String message) {
         acksAll.rejectAll(error, message);
     }
 
-    /** How many are written and wait for their confirmation. */
+    /** The number of written appends that are not acknowledged yet. */
     int waiting() {
         return acksOne.size() + acksAll.size();
     }
 
-    /** Whether any wait that {@link #expire} may end. */
+    /** Whether a written {@code acks=all} append is waiting. Only those can time out. */
     boolean hasAcksAll() {
         return !acksAll.isEmpty();
     }
 
-    /** Ends the waiting of those whose time is up. */
+    /** Fails the {@code acks=all} appends that are past their deadline. */
     void expire(long nowNanos) {
         acksAll.expire(nowNanos);
     }
 
-    /** Refuses what is not written; the rest waits on. */
+    /** Fails the staged appends. Written ones keep waiting. */
     void rejectStaged(ErrorCode error, @Nullable String message) {
         List<PartitionAppend> unwritten = List.copyOf(staged);
         staged.clear();
         unwritten.forEach(append -> append.reject(error, message));
     }
 
-    /** Refuses all, written or not. */
+    /** Fails all appends, staged and written. */
     void rejectAll(ErrorCode error, @Nullable String message) {
         rejectStaged(error, message);
         acksOne.rejectAll(error, message);

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Those who deleted records under one leadership, and wait until no replica that may lead next could bring them back. Confined to
- * the partition's owner.
+ * The DeleteRecords requests of one leader epoch that wait for the low watermark. Confined to the partition's owner.
  */
 final class PendingDeleteRecords {
 
@@ -15,7 +14,7 @@ final class PendingDeleteRecords {
 
     private final List<Request> waiting = new ArrayList<>();
 
-    /** @param outcome whoever completes it himself, because his time is up, waits no more */
+    /** @param outcome the caller may complete it to stop waiting */
     void add(long offset, CompletableFuture<DeleteRecordsOutcome> outcome) {
         waiting.removeIf(each -> each.outcome().isDone());
         waiting.add(new Request(offset, outcome));
@@ -25,15 +24,15 @@ final class PendingDeleteRecords {
         return waiting.isEmpty();
     }
 
-    /** All those replicas begin at {@code lowest} or later. */
-    void completeUpTo(long lowest) {
-        List<Request> met =
-                waiting.stream().filter(each -> each.offset() <= lowest).toList();
-        waiting.removeAll(met);
-        met.forEach(each -> each.outcome().complete(new DeleteRecordsOutcome(ErrorCode.NONE, lowest)));
+    /** Completes the requests whose offset is at most {@code lowWatermark}. */
+    void completeUpTo(long lowWatermark) {
+        List<Request> reached =
+                waiting.stream().filter(each -> each.offset() <= lowWatermark).toList();
+        waiting.removeAll(reached);
+        reached.forEach(each -> each.outcome().complete(new DeleteRecordsOutcome(ErrorCode.NONE, lowWatermark)));
     }
 
-    /** The leadership is over, and the next leader has to be asked. */
+    /** Fails all requests, because the leader epoch has ended. Clients retry with the next leader. */
     void failAll(ErrorCode error) {
         List<Request> left = List.copyOf(waiting);
         waiting.clear();

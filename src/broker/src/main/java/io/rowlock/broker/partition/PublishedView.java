@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What one partition shows of itself. Its owner publishes, any thread reads and listens. */
+/**
+ * Holds a partition's current {@link PartitionView} and its listeners. The owner publishes; any thread reads and
+ * subscribes.
+ */
 final class PublishedView {
 
     private final List<PartitionListener> listeners = new CopyOnWriteArrayList<>();
@@ -43,14 +46,17 @@ final class PublishedView {
         writeListeners.remove(listener);
     }
 
-    /** Shows what anybody may wait for. */
+    /** Publishes a view and notifies all listeners. */
     void publish(Partition partition, PartitionView next) {
         view = next;
         notifyListeners(listeners, partition);
         notifyListeners(writeListeners, partition);
     }
 
-    /** Shows what no client waits for, but perhaps a replica. */
+    /**
+     * Publishes a view in which clients see nothing new. Notifies only the write listeners, and only if the log end
+     * offset changed.
+     */
     void publishToFollowers(Partition partition, PartitionView next) {
         PartitionView before = view;
         view = next;
@@ -65,7 +71,7 @@ final class PublishedView {
         }
     }
 
-    /** Shows the log as it is now, if it is served. */
+    /** Replaces the log snapshot without notifying listeners. Does nothing if the log is not served. */
     void refreshSnapshot(PartitionLog log) {
         PartitionView before = view;
         if (before.snapshot() != null) {

@@ -3,10 +3,10 @@ package io.rowlock.broker.partition;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 
-/** Where replicas tell the cluster whether this node can serve them. */
+/** Receives reports on whether this node can serve a replica. */
 @FunctionalInterface
 public interface ReplicaConditionListener {
 
-    /** Has the cluster hear of it, however long that takes; takes the place of what was said of the replica before. Any thread. */
+    /** Delivers the condition to the cluster eventually. Replaces an unsent report of the same replica. Any thread. */
     void report(PartitionId partition, ReplicaCondition condition);
 }

@@ -8,18 +8,17 @@ import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 
 /**
- * What all replicas of a node share.
+ * The services that all replicas of a node share.
  *
  * @param nodeId this node
- * @param syncPool runs syncs, which block
- * @param reserve what appends leave free of the disk
- * @param leaseHeld whether the node holds the lease of the registration with that broker epoch at this moment; any thread asks,
- *     and it does not block
- * @param isrChanges where leaders ask for other in-sync replicas
- * @param reports where replicas say whether they can be served
- * @param logStarts makes later log starts durable
- * @param metrics count what replicas do
- * @param unsyncedAcks says whether records may be acknowledged before they are synced
+ * @param syncPool runs the blocking syncs
+ * @param reserve limits appends to the free disk space
+ * @param leaseHeld tests whether the node holds the lease of a broker epoch right now; thread-safe and non-blocking
+ * @param isrChanges sends ISR changes to the metadata store
+ * @param reports reports offline and recovered replicas
+ * @param logStarts advances log start offsets durably
+ * @param metrics counts the work of all replicas
+ * @param unsyncedAcks decides whether records may be acknowledged before they are synced
  */
 public record ReplicaEnvironment(
         int nodeId,

@@ -16,30 +16,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one replica, whoever leads: what is written to it, when it is synced, and what a full disk or a failure makes of
- * it. Confined to the partition's owner.
+ * Wraps one replica's {@link PartitionLog} with disk space accounting, syncing and failure handling, for leader and
+ * follower alike. Confined to the partition's owner.
  */
 final class ReplicaLog {
 
-    /** Whose log it is. Called on the owner. */
+    /** Callbacks to the log's replica, called on the owner. */
     interface Listener {
 
-        /** More is durable. */
+        /** A sync succeeded. */
         void onSynced();
 
-        /** The log can be used no longer, because of its disk or a broken rule. */
+        /** The log is unusable after a disk error or an internal error. */
         void onFailure(String what, Throwable cause);
 
-        /** A write met a full disk: nothing of it counts, and the log can only be read until {@link #onRolledBack}. */
+        /** A write hit a full disk and is discarded. The log is read-only until {@link #onRolledBack}. */
         void onDiskFull();
 
         void onRolledBack();
 
-        /** How many appends are written and wait for a sync. */
+        /** The number of written appends that are not acknowledged yet. */
         int waitingAppends();
     }
 
-    /** Something that is done to the log. */
+    /** An operation that modifies the log. */
     interface Change {
         void apply(PartitionLog log) throws IOException;
     }
@@ -51,12 +51,12 @@ final class ReplicaLog {
     private final LogSyncer syncer;
     private final DiskReservation reservation;
     private @Nullable PartitionLog log;
-    /** A write met a full disk and is not taken back yet. */
+    /** A write hit a full disk and is not rolled back yet. */
     private boolean rollingBack;
 
     /**
-     * @param policy in force at the moment
-     * @param onOwner runs tasks of this partition on the owner's own thread, later
+     * @param policy supplies the current flush policy
+     * @param onOwner runs a task of this partition later, on the owner's own thread
      */
     ReplicaLog(
             PartitionKey key,
@@ -64,11 +64,11 @@ final class ReplicaLog {
             ReplicaEnvironment environment,
             Supplier<FlushPolicy> policy,
             Executor onOwner,
-            Listener replica) {
+            Listener listener) {
         this.key = key;
         this.policy = policy;
         this.onOwner = onOwner;
-        this.listener = replica;
+        this.listener = listener;
         this.reservation = new DiskReservation(environment.reserve(), owner);
         this.syncer = new LogSyncer(owner, environment.syncPool(), environment.metrics(), new LogSyncer.Listener() {
             @Override
@@ -78,7 +78,7 @@ final class ReplicaLog {
 
             @Override
             public int waitingAppends() {
-                return replica.waitingAppends();
+                return listener.waitingAppends();
             }
 
             @Override
@@ -92,13 +92,13 @@ final class ReplicaLog {
         log = opened;
     }
 
-    /** Null unless it is open. */
+    /** Null unless the log is open. */
     @Nullable
     PartitionLog log() {
         return log;
     }
 
-    /** Whether it is open and can be changed. */
+    /** Whether the log is open and writable. */
     boolean isUsable() {
         return log != null && !rollingBack;
     }
@@ -115,33 +115,36 @@ final class ReplicaLog {
         return current;
     }
 
-    /** What is written, to read from on any thread. */
+    /** A snapshot of the written log that any thread may read. */
     LogSnapshot snapshot() {
         return new LogSnapshot(requireOpen());
     }
 
-    /** The offset after the last that is written. */
+    /** The log end offset, without staged batches. */
     long endOffset() {
         return requireOpen().view().logEndOffset();
     }
 
-    /** Up to where this replica has confirmed what is written. */
+    /**
+     * The offset up to which this replica has confirmed its log: synced if the flush policy requires that, otherwise
+     * written.
+     */
     long confirmedEndOffset() {
         return policy.get().syncBeforeAck() ? requireOpen().durableEndOffset() : endOffset();
     }
 
-    /** Takes room on the disk for {@code bytes} to be written; if there is none, returns what to tell who sent them. */
+    /** Reserves disk space. Returns null on success, otherwise the error message for the producer. */
     @Nullable
     String reserveSpace(int bytes) {
         return reservation.reserve(bytes);
     }
 
-    /** Nothing will be written of so much that was taken. */
+    /** Releases reserved bytes that will not be written. */
     void releaseSpace(int bytes) {
         reservation.release(bytes);
     }
 
-    /** See {@link PartitionLog#findDuplicate}; where that fails, nothing is found. */
+    /** See {@link PartitionLog#findDuplicate}. After an I/O error it fails the replica and returns null. */
     StageResult.@Nullable Duplicate findDuplicate(ByteBuf batch) {
         try {
             return requireOpen().findDuplicate(batch);
@@ -151,7 +154,7 @@ final class ReplicaLog {
         }
     }
 
-    /** See {@link PartitionLog#stage}; where that fails, the batch is refused. */
+    /** See {@link PartitionLog#stage}. After an I/O error it fails the replica and rejects the batch. */
     StageResult stage(ByteBuf batch, int leaderEpoch) {
         try {
             return requireOpen().stage(batch, leaderEpoch, AppendOrigin.CLIENT);
@@ -161,7 +164,7 @@ final class ReplicaLog {
         }
     }
 
-    /** Writes what is staged; returns whether that is done. */
+    /** Writes the staged batches. Returns whether that succeeded. */
     boolean write() {
         boolean written = change("cannot write", PartitionLog::write);
         if (written) {
@@ -170,7 +173,7 @@ final class ReplicaLog {
         return written;
     }
 
-    /** Writes what a leader sent, for which there is room; returns whether that is done. */
+    /** Writes fetched records, for which space is reserved. Returns whether that succeeded. */
     boolean appendAsFollower(ByteBuf records) {
         boolean written = change("cannot write", current -> current.appendAsFollower(records));
         if (written) {
@@ -180,10 +183,10 @@ final class ReplicaLog {
     }
 
     /**
-     * Does something to the log; returns whether it is done. Otherwise the log is not usable, or not any more, of which the
-     * replica has been told.
+     * Modifies the log. Returns false if the log is not usable or the change failed; the listener is notified of a
+     * failure.
      *
-     * @param what cannot be done, where it fails
+     * @param what describes a failure, such as "cannot write"
      */
     boolean change(String what, Change change) {
         PartitionLog current = log;
@@ -205,13 +208,13 @@ final class ReplicaLog {
         return false;
     }
 
-    /** Nothing of what was written last counts, everything before it is served on, and appends are tried again later. */
+    /** Discards the last write. Earlier records are still served, and appends resume after the rollback. */
     private void onDiskFull(PartitionLog current) {
         rollingBack = true;
         reservation.releaseAll();
         reservation.onDiskFull(key);
         listener.onDiskFull();
-        // This cuts and reads files, which is not for whoever happens to run the owner now.
+        // The rollback truncates and reads files. It must not run inline on the caller's thread.
         onOwner.execute(() -> rollBack(current));
     }
 
@@ -222,14 +225,14 @@ final class ReplicaLog {
         try {
             from.rollBackFailedWrite();
         } catch (IOException | RuntimeException e) {
-            listener.onFailure("cannot take back a write that met a full disk", e);
+            listener.onFailure("cannot roll back a write that hit a full disk", e);
             return;
         }
         rollingBack = false;
         listener.onRolledBack();
     }
 
-    /** Starts a sync if it is time for one. */
+    /** Starts a sync if the flush policy requires one. */
     void syncIfDue() {
         syncIfDue(false);
     }
@@ -253,16 +256,16 @@ final class ReplicaLog {
         if (failure == null) {
             listener.onSynced();
         } else {
-            listener.onFailure("cannot sync: what the disk holds is unknown, and a second try could not tell", failure);
+            listener.onFailure("cannot sync, and a retry could hide lost writes", failure);
         }
     }
 
-    /** Runs {@code task} when no sync is under way. */
+    /** Runs {@code task} when no sync is running. */
     void whenNotSyncing(Runnable task) {
         syncer.whenIdle(task);
     }
 
-    /** Starts a sync of everything, with the indexes; none may be under way. Returns whether there is one now. */
+    /** Starts a sync of the log and its indexes, and returns whether it did. No other sync may be running. */
     boolean startCheckpoint() {
         PartitionLog current = rollingBack ? null : log;
         SyncRequest request = current == null ? null : captureCheckpoint(current);
@@ -282,7 +285,7 @@ final class ReplicaLog {
         }
     }
 
-    /** Starts a sync of what a clean close needs to find on disk, on the pool; none may be under way. */
+    /** Starts the sync that a clean close needs, on the sync pool. No other sync may be running. */
     void syncForClose() {
         PartitionLog current = log;
         if (current != null && !rollingBack && !current.isFullySynced()) {
@@ -290,7 +293,7 @@ final class ReplicaLog {
         }
     }
 
-    /** It is served no longer; returns it to be closed, null if it was not open. */
+    /** Stops using the log. Returns it for the caller to close, or null if it was not open. */
     @Nullable
     PartitionLog detach() {
         PartitionLog last = log;

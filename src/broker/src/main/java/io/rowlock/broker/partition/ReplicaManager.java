@@ -28,35 +28,36 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions that this node holds, kept in step with the cluster's metadata: what is assigned is opened, what is led is
- * told so, what was deleted goes. {@link #apply} is called by one thread at a time; the rest is for any thread.
+ * Holds this node's replicas and keeps them in line with the cluster metadata. Opens assigned partitions, applies
+ * leader changes, and removes deleted partitions.
+ *
+ * <p>One thread at a time calls {@link #apply}. Any thread may call the other methods.
  */
 public final class ReplicaManager {
 
     private static final System.Logger LOG = System.getLogger(ReplicaManager.class.getName());
     private static final UUID BY_NAME = new UUID(0, 0);
-    /** No broker epoch: of a node that the image does not have. */
+    /** The broker epoch of a node that is not in the metadata image. */
     private static final long UNREGISTERED = -1;
 
     private final ReplicaEnvironment environment;
     private final List<PartitionOwner> owners;
     private final PartitionLogManager logs;
     private final Function<TopicInfo, PartitionSettings> settings;
-    /** By topic id, then by index; null where this node holds no replica. */
+    /** By topic id and partition index. An element is null if this node has no replica. */
     private final Map<UUID, @Nullable Partition[]> replicas = new ConcurrentHashMap<>();
 
     private final TrafficByTopic traffic = new TrafficByTopic();
 
     private volatile MetadataImage image = MetadataImage.EMPTY;
-    /** What {@link #apply} set off and has not come to rest. */
+    /** Completes when all work that {@link #apply} started has ended. */
     private volatile CompletableFuture<Void> settling = CompletableFuture.completedFuture(null);
     /** Written under this object's lock. */
     private volatile boolean closing;
 
     /**
-     * @param environment what all replicas share
-     * @param owners at least one; partitions are spread over them
-     * @param settings what a topic's settings mean for its partitions
+     * @param owners at least one; the partitions are spread over them
+     * @param settings derives the partition settings from a topic's configuration
      */
     public ReplicaManager(
             ReplicaEnvironment environment,
@@ -69,7 +70,7 @@ public final class ReplicaManager {
         this.settings = settings;
     }
 
-    /** Finds a partition by its topic's id, or by its name where that is not empty and the id is zero. */
+    /** Finds a partition by topic id, or by topic name if the id is zero and the name is not empty. */
     public PartitionLookup find(UUID topicId, String topicName, int index) {
         return BY_NAME.equals(topicId) && !topicName.isEmpty()
                 ? find(topicName, index)
@@ -89,20 +90,20 @@ public final class ReplicaManager {
             return PartitionLookup.missing(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         @Nullable Partition[] held = replicas.get(topic.id());
-        // A topic that is growing has more partitions in the image than are assigned yet.
+        // While partitions are being added, the image has more of them than the array.
         Partition partition = held == null || index >= held.length ? null : held[index];
         return partition == null
                 ? PartitionLookup.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER)
                 : new PartitionLookup(partition, ErrorCode.NONE);
     }
 
-    /** Follows the cluster from one image to the next. */
+    /** Applies a metadata change. */
     public synchronized void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
         if (closing) {
-            // Whatever is opened now would be open behind the mark of a clean stop.
+            // A log opened now would stay open after the clean-shutdown marker is written.
             return;
         }
-        // First, so that whoever hears of a deletion finds the topic unknown and not without a leader.
+        // Set first, so that a request for a deleted topic finds it unknown rather than leaderless.
         image = next;
         logs.queue().startGroup();
         List<CompletableFuture<Void>> changes = new ArrayList<>();
@@ -111,21 +112,20 @@ public final class ReplicaManager {
             logs.reportDifferences(next, environment.nodeId());
         }
         if (delta.complete()) {
-            // The store does not say that these were deleted, only that it does not know them: their files stay.
+            // The store does not know these topics, but did not report them as deleted. Their files stay.
             previous.topics().stream()
                     .filter(topic -> next.topic(topic.id()) == null
                             && !delta.deletedTopics().contains(topic.id()))
                     .forEach(topic -> changes.addAll(retire(topic.id(), false)));
         }
         delta.deletedTopics().forEach(topicId -> changes.addAll(retire(topicId, true)));
-        // What brokers are set to is the default of what topics do not set themselves.
         NodeInfo self = next.node(environment.nodeId());
-        long registration = self == null ? UNREGISTERED : self.brokerEpoch();
+        long brokerEpoch = self == null ? UNREGISTERED : self.brokerEpoch();
         Collection<TopicInfo> touched = delta.brokerOverrides() == null ? delta.topics() : next.topics();
-        // A whole image may be of a store that was restored to an older state: what this node holds may be needed yet.
+        // A complete image may come from a restored store. Replicas that it does not assign here keep their files.
         knownFirst(touched, previous).forEach(topic -> {
             TopicInfo before = delta.brokerOverrides() == null ? previous.topic(topic.id()) : null;
-            changes.addAll(assignIfConfigValid(before, topic, registration, delta.complete()));
+            changes.addAll(assignIfConfigValid(before, topic, brokerEpoch, delta.complete()));
         });
         settling = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new));
     }
@@ -137,7 +137,9 @@ public final class ReplicaManager {
                 .toList();
     }
 
-    /** Completes when everything applied so far is served or gone; never fails, since a failure takes a partition offline. */
+    /**
+     * Completes when all applied changes have taken effect. Never fails, because a failure takes the partition offline.
+     */
     public CompletionStage<Void> settled() {
         return settling;
     }
@@ -158,21 +160,21 @@ public final class ReplicaManager {
                 Stream.concat(Stream.of(logs.queue().await(topics)), roles).toArray(CompletableFuture[]::new));
     }
 
-    /** Of which partitions there is a directory on this node, whoever has them as the metadata says. */
+    /** The partitions that have a directory on this node, whether or not they are assigned to it. */
     public CompletionStage<Set<PartitionId>> directories() {
         return logs.directories();
     }
 
-    /** One topic with settings that this version cannot take must not keep the others from being served. */
+    /** Skips a topic with settings that this version rejects, so that the other topics are still served. */
     private List<CompletableFuture<Void>> assignIfConfigValid(
-            @Nullable TopicInfo before, TopicInfo topic, long registration, boolean keepFiles) {
+            @Nullable TopicInfo before, TopicInfo topic, long brokerEpoch, boolean keepFiles) {
         try {
-            return assign(before, topic, registration, keepFiles);
+            return assign(before, topic, brokerEpoch, keepFiles);
         } catch (InvalidSettingException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Topic {0} is not served as the metadata has it: {1}. Mend its rows in rowlock.config, then restart the"
-                            + " node.",
+                    "Cannot apply the metadata of topic {0}: {1}. Fix its rows in rowlock.config, then "
+                            + "restart the node.",
                     topic.name(),
                     e.getMessage());
             return List.of();
@@ -180,14 +182,14 @@ public final class ReplicaManager {
     }
 
     /**
-     * @param before what the partitions follow already, so that of many only those that changed cost something; null for nothing
-     * @param registration broker epoch of this node in the same image
-     * @param keepFiles whether a partition that is not assigned to this node any more keeps its directory
+     * @param before the topic as last applied, so that unchanged partitions are skipped; null to apply all
+     * @param brokerEpoch this node's broker epoch in the same image
+     * @param keepFiles whether a partition that is no longer assigned to this node keeps its directory
      */
     private List<CompletableFuture<Void>> assign(
-            @Nullable TopicInfo before, TopicInfo topic, long registration, boolean keepFiles) {
-        PartitionSettings meaning = settings.apply(topic);
-        List<PartitionInfo> followed =
+            @Nullable TopicInfo before, TopicInfo topic, long brokerEpoch, boolean keepFiles) {
+        PartitionSettings topicSettings = settings.apply(topic);
+        List<PartitionInfo> applied =
                 before != null && before.configs().equals(topic.configs()) ? before.partitions() : List.of();
         @Nullable Partition[] held = replicas.getOrDefault(topic.id(), new Partition[0]);
         @Nullable Partition[] next = Arrays.copyOf(held, topic.partitions().size());
@@ -196,17 +198,16 @@ public final class ReplicaManager {
             if (info.replicas().contains(environment.nodeId())) {
                 Partition partition = next[info.index()];
                 if (partition == null) {
-                    partition = create(topic, info.index(), meaning);
+                    partition = create(topic, info.index(), topicSettings);
                     next[info.index()] = partition;
                     changes.add(logs.open(partition, info.offlineReplicas().contains(environment.nodeId())));
-                } else if (info.index() < followed.size()
-                        && followed.get(info.index()).equals(info)) {
+                } else if (info.index() < applied.size()
+                        && applied.get(info.index()).equals(info)) {
                     continue;
                 }
                 Partition target = partition;
-                // An opened log alone leads nothing: that it follows the metadata is a change of its own, to be waited
-                // for.
-                changes.add(target.owner().run(target, () -> target.applyAssignment(info, registration, meaning)));
+                // Opening a log does not give the replica a role, so this step is awaited separately.
+                changes.add(target.owner().run(target, () -> target.applyAssignment(info, brokerEpoch, topicSettings)));
             } else {
                 Partition moved = next[info.index()];
                 if (moved != null) {
@@ -219,10 +220,10 @@ public final class ReplicaManager {
         return changes;
     }
 
-    private Partition create(TopicInfo topic, int index, PartitionSettings meaning) {
+    private Partition create(TopicInfo topic, int index, PartitionSettings topicSettings) {
         PartitionKey key = new PartitionKey(topic.id(), topic.name(), index);
         PartitionOwner owner = owners.get(Math.floorMod(topic.id().hashCode() + index, owners.size()));
-        return new Partition(key, traffic.of(topic.id(), topic.name()), environment, owner, meaning);
+        return new Partition(key, traffic.of(topic.id(), topic.name()), environment, owner, topicSettings);
     }
 
     private List<CompletableFuture<Void>> retire(UUID topicId, boolean deleted) {
@@ -236,7 +237,10 @@ public final class ReplicaManager {
                         .toList();
     }
 
-    /** Follows the metadata no longer, closes every partition and notes what needs no recovery at the next start. Blocks the thread that completes it. */
+    /**
+     * Stops applying metadata, closes all partitions, and records a clean shutdown. Blocks the thread that completes
+     * the result.
+     */
     public CompletionStage<Void> close(long brokerEpoch) {
         CompletableFuture<Void> last;
         synchronized (this) {
@@ -252,7 +256,7 @@ public final class ReplicaManager {
         });
     }
 
-    /** Tells what the partitions of this node do. Any thread; takes a look at each of them. */
+    /** Reports the partition and topic metrics. Visits every partition. Any thread. */
     public void read(MetricSink sink) {
         PartitionGauges gauges = new PartitionGauges(environment.nodeId(), image);
         all().forEach(gauges::add);

@@ -2,12 +2,15 @@ package io.rowlock.broker.partition;
 
 import io.rowlock.protocol.ErrorCode;
 
-/** What a replica with an open log does under one leader epoch. Confined to the partition's owner. */
+/** The behaviour of an open replica during one leader epoch: leader or follower. Confined to the partition's owner. */
 sealed interface Role permits LeaderRole, FollowerRole {
 
-    /** The log, or what of it this replica has confirmed, has moved: show it, and answer whoever waited for that. */
+    /**
+     * Publishes the log after its end or its confirmed offset advanced, and completes the requests that waited for
+     * that.
+     */
     void onLogAdvanced();
 
-    /** The role is over; {@code why} is for whoever waits. */
-    void end(ErrorCode error, String why);
+    /** Ends the role and its waiting requests. A leader fails its appends with {@code error} and {@code reason}. */
+    void end(ErrorCode error, String reason);
 }

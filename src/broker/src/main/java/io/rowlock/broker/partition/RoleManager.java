@@ -89,7 +89,7 @@ final class RoleManager {
             return;
         }
         if (role instanceof FollowerRole follower) {
-            follower.end(ErrorCode.NONE, "this replica leads");
+            follower.end(ErrorCode.NONE, "this replica became the leader");
         } else if (role instanceof LeaderRole leader) {
             leader.endForNextEpoch();
         }
@@ -104,7 +104,7 @@ final class RoleManager {
             return;
         }
         if (role != null) {
-            role.end(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader moved while the append waited");
+            role.end(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader changed before the records were acknowledged");
         }
         FollowerRole next = new FollowerRole(partition, environment, log, published, info.leader(), info.leaderEpoch());
         role = next;

@@ -5,22 +5,25 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
 
-/** What a leader's answer says of one partition. After all but {@link Progress} it is named again once that is dealt with. */
+/**
+ * One partition's result in a leader's fetch response. After any result except {@link Progress}, the partition is
+ * paused until the result is processed.
+ */
 sealed interface FetchPartitionResult {
 
     PartitionId partition();
 
-    /** @param records hold a reference that is the receiver's to release */
+    /** @param records the receiver must release this reference */
     record Fetched(PartitionId partition, ByteBuf records, long highWatermark, long logStartOffset)
             implements FetchPartitionResult {}
 
-    /** No records, but perhaps news of how far the others are. */
+    /** No records, but possibly a new high watermark or log start offset. */
     record Progress(PartitionId partition, long highWatermark, long logStartOffset) implements FetchPartitionResult {}
 
-    /** The logs part, at {@code end} at the latest. */
+    /** The logs diverge at or before {@code end}. */
     record Diverged(PartitionId partition, EpochEnd end) implements FetchPartitionResult {}
 
-    /** The leader's log does not have what was asked for. */
+    /** The fetch offset is outside the leader's log. */
     record OutOfRange(PartitionId partition, long logStartOffset) implements FetchPartitionResult {}
 
     record Failed(PartitionId partition, ErrorCode error) implements FetchPartitionResult {}

@@ -7,16 +7,16 @@ import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.message.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/** The references that answers of leaders hold on what was received. */
+/** Handles the record buffers that fetch responses hold. */
 final class FetchResponseBuffers {
 
     static final ByteBuf NONE = Unpooled.EMPTY_BUFFER;
 
     private FetchResponseBuffers() {}
 
-    /** Lets go of an answer that came too late. */
-    static void release(@Nullable ApiMessage answer) {
-        if (answer instanceof FetchResponse response) {
+    /** Releases the records of a response that arrived too late. */
+    static void release(@Nullable ApiMessage message) {
+        if (message instanceof FetchResponse response) {
             response.responses()
                     .forEach(topic -> topic.partitions().forEach(partition -> {
                         if (partition.records() instanceof BufferRecords records) {

@@ -12,14 +12,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a follower takes from its node.
+ * The node's services that the replica fetchers use.
  *
  * @param nodeId this node
- * @param brokerEpoch of its registration at this moment
- * @param image the newest metadata
- * @param refreshMetadata has it asked for at once; called often
- * @param peers told what is seen of other nodes
- * @param throttle bounds the copying of what is not in sync here
+ * @param brokerEpoch supplies this node's current broker epoch
+ * @param image supplies the latest metadata
+ * @param refreshMetadata requests a metadata refresh; called often
+ * @param peers receives the observations of other nodes
+ * @param throttle limits fetching for replicas that are not in the ISR
  */
 public record FetcherContext(
         int nodeId,

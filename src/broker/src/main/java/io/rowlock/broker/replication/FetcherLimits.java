@@ -5,15 +5,16 @@ import io.rowlock.net.ConnectionLimits;
 import java.time.Duration;
 
 /**
- * What bounds the fetches of a follower.
+ * The size and time limits of a follower's fetches.
  *
- * @param minBytes a leader waits until it has so much ({@code replica.fetch.min.bytes})
- * @param maxWait or for so long ({@code replica.fetch.wait.max.ms})
- * @param partitionMaxBytes of one partition in one answer ({@code replica.fetch.max.bytes}); a larger batch comes all the same
- * @param responseMaxBytes of records from one leader that are in memory and not confirmed by their partitions, and of one answer
+ * @param minBytes the leader waits for this many bytes ({@code replica.fetch.min.bytes})
+ * @param maxWait the leader waits at most this long ({@code replica.fetch.wait.max.ms})
+ * @param partitionMaxBytes per partition and response ({@code replica.fetch.max.bytes}); a larger batch is still
+ *     returned
+ * @param responseMaxBytes per response, and for all unconfirmed records from one leader
  *     ({@code replica.fetch.response.max.bytes})
- * @param backoff the longest pause before something that failed is tried again ({@code replica.fetch.backoff.ms})
- * @param requestTimeout for one answer and for setting up a connection ({@code replica.socket.timeout.ms})
+ * @param backoff the longest delay before a retry ({@code replica.fetch.backoff.ms})
+ * @param requestTimeout for a response and for connecting ({@code replica.socket.timeout.ms})
  */
 public record FetcherLimits(
         int minBytes,
@@ -23,21 +24,21 @@ public record FetcherLimits(
         Duration backoff,
         Duration requestTimeout) {
 
-    /** What an answer holds beside records, with much to spare. */
+    /** A generous allowance for the parts of a response other than records. */
     private static final int FRAME_BYTES = 16 << 20;
-    /** Other nodes may take longer requests, and so have longer batches, than this one. */
+    /** Other nodes may accept larger requests than this one, and so have larger batches. */
     private static final int RESPONSE_BYTES_MIN = 256 << 20;
 
     /**
-     * The longest answer that a leader may give under these settings: as many records as are asked for at once, or one batch that is
-     * longer, which is as long as the request that brought it at most.
+     * The size of the largest valid response. It holds either the requested bytes, or one larger batch that fit into a
+     * produce request.
      */
     public static int responseBytesMax(BrokerSettings settings) {
         long records = Math.max(settings.replication().fetchResponseMaxBytes(), settings.socketRequestMaxBytes());
         return (int) Math.min(ConnectionLimits.FRAME_BYTES_LIMIT, Math.max(RESPONSE_BYTES_MIN, records + FRAME_BYTES));
     }
 
-    /** As the node's settings have them, but that no answer becomes longer than a frame can be. */
+    /** Takes the limits from the node's settings, and caps the response size so that it fits into a frame. */
     public static FetcherLimits of(BrokerSettings.ReplicationValues settings) {
         return new FetcherLimits(
                 settings.fetchMinBytes(),

@@ -26,67 +26,75 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what to ask one leader for, and when: the partitions followed there, where each of them is, and the incremental
- * fetch session that spares naming them all. Neither waits nor sends, so that a test can drive it; not thread-safe.
+ * The follower's state of an incremental fetch session with one leader. Decides what to fetch and when. Does no I/O and
+ * uses no timers, so that a test can drive it. Not thread-safe.
  *
- * <p>To ask for an offset acknowledges what lies before it, so a partition whose records are still being written or synced is
- * not named; the leader leaves it alone until it is. The others go on meanwhile: one request waits at the leader for news,
- * and as soon as there is something to acknowledge another follows it, which ends the wait of the first. What is confirmed
- * while others are under way is gathered for a moment, so that a thousand syncs do not make a thousand requests.
+ * <p>A fetch offset acknowledges all earlier records. A partition whose records are still being written or synced is
+ * therefore paused: requests omit it, and the leader sends nothing for it.
+ *
+ * <p>The other partitions continue. One request waits at the leader for data. When there is a new offset to
+ * acknowledge, a second request follows and ends the wait of the first. Acknowledgements linger briefly while other
+ * partitions are still being written, so that 1,000 syncs do not cause 1,000 requests.
  */
 final class FetcherSession {
 
-    /** How long something to acknowledge waits for company. */
+    /** How long an acknowledgement waits for those of other partitions. */
     static final long LINGER_NANOS = 1_000_000;
 
-    /** One waits for news and one acknowledges. */
+    /** One request waits for data, and one acknowledges. */
     static final int IN_FLIGHT_MAX = 2;
 
-    /** Half a megabyte, which a connection takes without holding up the next request: the rest is named there. */
+    /**
+     * About 0.5 MB, which a connection sends without delaying the next request. Further partitions go into that
+     * request.
+     */
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
     private static final int NO_SESSION = 0;
     private static final int EPOCH_OF_NEW_SESSION = 0;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** When to send the next request. */
+    /** The time at which to send the next request. */
     sealed interface SendTime {
         record Now() implements SendTime {}
 
-        /** Not before then, in monotonic nanoseconds. */
+        /** Not before this monotonic time. */
         record At(long nanos) implements SendTime {}
 
-        /** Not before something happens. */
+        /** Not before the next event. */
         record Wait() implements SendTime {}
     }
 
-    /** What became of a request. */
+    /** The outcome of a fetch request. */
     sealed interface Outcome {
-        /** In the order of the answer. */
+        /** The partitions' results, in response order. */
         record Results(List<FetchPartitionResult> results) implements Outcome {}
 
-        /** The leader knows the session no more; the next request begins another one. */
+        /** The leader no longer has the session. The next request starts a new one. */
         record SessionLost() implements Outcome {}
 
-        /** The leader does not serve this node, at least for now; the next request begins another session. */
+        /** The leader rejects this node, at least for now. The next request starts a new session. */
         record Rejected(ErrorCode error) implements Outcome {}
     }
 
     private static final class PartitionState {
         final PartitionId id;
         FetchPosition position;
-        /** Whether the leader has it in its session. */
+        /** Whether the partition is in the leader's session. */
         boolean inSession;
-        /** Whether the leader leaves it alone, because it told something that has to be dealt with. */
+        /**
+         * Whether a result is being processed. The leader sends nothing for the partition until a request lists it
+         * again.
+         */
         boolean paused;
-        /** The number of the first request that named it, and of the last. */
+        /** The numbers of the first and the last request that listed the partition. */
         long firstRequest = NEVER;
 
         long lastRequest = NEVER;
 
-        PartitionState(PartitionId id, FetchPosition at) {
+        PartitionState(PartitionId id, FetchPosition position) {
             this.id = id;
-            this.position = at;
+            this.position = position;
         }
     }
 
@@ -100,9 +108,9 @@ final class FetcherSession {
 
     private int sessionId = NO_SESSION;
     private int sessionEpoch = EPOCH_OF_NEW_SESSION;
-    /** For the leader to end when the next one begins. */
+    /** The session that the next full request closes on the leader. */
     private int formerSessionId = NO_SESSION;
-    /** The leader has no room for a session: everything is named every time. */
+    /** The leader's session cache is full, so every request lists all partitions. */
     private boolean sessionRejected;
 
     private long lastNumber;
@@ -115,31 +123,31 @@ final class FetcherSession {
         this.limits = limits;
     }
 
-    /** Has a partition fetched from there on, also one that is followed already. */
-    void follow(PartitionId id, FetchPosition at, long nowNanos) {
+    /** Starts fetching a partition at {@code position}. Replaces its state if it is already followed. */
+    void follow(PartitionId id, FetchPosition position, long nowNanos) {
         unfollow(id, nowNanos);
-        PartitionState fresh = new PartitionState(id, at);
-        fresh.inSession = toForget.remove(id);
-        followed.put(id, fresh);
-        toSend.add(fresh);
+        PartitionState added = new PartitionState(id, position);
+        added.inSession = toForget.remove(id);
+        followed.put(id, added);
+        toSend.add(added);
         markReady(nowNanos);
     }
 
-    /** What an answer told was dealt with: go on from there. Does nothing for a partition that is not followed any more. */
-    void resumeAt(PartitionId id, FetchPosition at, long nowNanos) {
+    /** Resumes a paused partition at {@code position}. Does nothing if the partition is no longer followed. */
+    void resumeAt(PartitionId id, FetchPosition position, long nowNanos) {
         PartitionState partition = followed.get(id);
         if (partition == null) {
             return;
         }
-        partition.position = at;
+        partition.position = position;
         unpause(partition);
         toSend.add(partition);
         markReady(nowNanos);
     }
 
     /**
-     * The partition's log begins elsewhere now, which the leader has to know. Does nothing for one that is not followed, nor for
-     * one that is named anyway once what was told of it is dealt with.
+     * Sends a new log start offset to the leader. Ignores a partition that is not followed, and a paused one, which
+     * sends its offset when it resumes.
      */
     void updateLogStart(PartitionId id, long logStart, long nowNanos) {
         PartitionState partition = followed.get(id);
@@ -151,25 +159,25 @@ final class FetcherSession {
     }
 
     void unfollow(PartitionId id, long nowNanos) {
-        PartitionState gone = followed.remove(id);
-        if (gone == null) {
+        PartitionState removed = followed.remove(id);
+        if (removed == null) {
             return;
         }
-        unpause(gone);
-        toSend.remove(gone);
-        if (gone.inSession) {
+        unpause(removed);
+        toSend.remove(removed);
+        if (removed.inSession) {
             toForget.add(id);
             markReady(nowNanos);
         }
     }
 
-    /** What {@link FetchPartitionResult} told was dealt with, or never will be; once for each but {@link FetchPartitionResult.Progress}. */
+    /** Called once for each result except {@link FetchPartitionResult.Progress}, when it was processed or abandoned. */
     void onProcessed(int bytes) {
         processingCount--;
         processingBytes -= bytes;
     }
 
-    /** The connection is gone, and the session and all that was asked with it. */
+    /** Drops the session and the requests in flight, because the connection closed. */
     void onDisconnect(long nowNanos) {
         inFlight.clear();
         endSession();
@@ -181,15 +189,15 @@ final class FetcherSession {
         return followed.isEmpty();
     }
 
-    /** When to send {@link #nextRequest}. */
+    /** The time at which to send {@link #nextRequest}. */
     SendTime nextSendTime(long nowNanos) {
         boolean starting = sessionId == NO_SESSION && !inFlight.isEmpty();
         if (starting || inFlight.size() >= IN_FLIGHT_MAX || followed.isEmpty()) {
             return new SendTime.Wait();
         }
-        boolean news = !toSend.isEmpty() || !toForget.isEmpty();
+        boolean hasChanges = !toSend.isEmpty() || !toForget.isEmpty();
         boolean polls = inFlight.isEmpty() && followed.size() > pausedCount && availableBytes() > 0;
-        if (!news && !polls) {
+        if (!hasChanges && !polls) {
             return new SendTime.Wait();
         }
         long due = readySinceNanos == NEVER ? nowNanos : readySinceNanos + LINGER_NANOS;
@@ -200,20 +208,19 @@ final class FetcherSession {
         return (int) Math.max(0, limits.responseMaxBytes() - processingBytes);
     }
 
-    /** The next request; whoever calls this sends it. Who fetches is for the caller to add. */
+    /** Builds the next request. The caller must add the replica's identity and send it. */
     FetchRequest nextRequest() {
         boolean full = sessionId == NO_SESSION;
         long number = ++lastNumber;
-        int room = availableBytes();
+        int available = availableBytes();
         FetchRequest request = new FetchRequest()
                 .setSessionId(full ? formerSessionId : sessionId)
                 .setSessionEpoch(sessionEpoch)
-                .setMaxBytes(room)
+                .setMaxBytes(available)
                 .setTopics(topicsToSend(full, number));
-        // A session is of no use before its id is known, so its start is answered at once. Without room for records
-        // there is
-        // nothing to wait for either.
-        boolean waits = room > 0 && (!full || sessionRejected);
+        // The request that starts a session does not wait, because no other can follow until its id is known. A request
+        // without space for records does not wait either.
+        boolean waits = available > 0 && (!full || sessionRejected);
         request.setMaxWaitMs(waits ? (int) limits.maxWait().toMillis() : 0).setMinBytes(waits ? limits.minBytes() : 0);
         if (full) {
             toForget.clear();
@@ -248,13 +255,13 @@ final class FetcherSession {
     }
 
     private FetchPartition toFetchPartition(PartitionState partition) {
-        FetchPosition at = partition.position;
+        FetchPosition position = partition.position;
         return new FetchPartition()
                 .setPartition(partition.id.index())
-                .setCurrentLeaderEpoch(at.leaderEpoch())
-                .setFetchOffset(at.offset())
-                .setLastFetchedEpoch(at.lastFetchedEpoch())
-                .setLogStartOffset(at.logStartOffset())
+                .setCurrentLeaderEpoch(position.leaderEpoch())
+                .setFetchOffset(position.offset())
+                .setLastFetchedEpoch(position.lastFetchedEpoch())
+                .setLogStartOffset(position.logStartOffset())
                 .setPartitionMaxBytes(limits.partitionMaxBytes());
     }
 
@@ -271,7 +278,7 @@ final class FetcherSession {
         return List.copyOf(topics.values());
     }
 
-    /** Takes the answer to the oldest request in flight. */
+    /** Processes the response to the oldest request in flight. */
     Outcome onResponse(FetchResponse response, long nowNanos) {
         Sent sent = inFlight.remove();
         ErrorCode error = ErrorCode.forCode(response.errorCode());
@@ -281,13 +288,13 @@ final class FetcherSession {
             return isSessionError(error) ? new Outcome.SessionLost() : new Outcome.Rejected(error);
         }
         boolean over = updateSession(sent, response.sessionId());
-        List<FetchPartitionResult> news = new ArrayList<>();
+        List<FetchPartitionResult> results = new ArrayList<>();
         for (FetchableTopicResponse topic : response.responses()) {
             for (PartitionData data : topic.partitions()) {
-                FetchPartitionResult told =
+                FetchPartitionResult result =
                         handlePartition(new PartitionId(topic.topicId(), data.partitionIndex()), data, sent.number());
-                if (told != null) {
-                    news.add(told);
+                if (result != null) {
+                    results.add(result);
                 }
             }
         }
@@ -295,7 +302,7 @@ final class FetcherSession {
             endSession();
         }
         markReady(nowNanos);
-        return new Outcome.Results(news);
+        return new Outcome.Results(results);
     }
 
     private static boolean isSessionError(ErrorCode error) {
@@ -304,7 +311,7 @@ final class FetcherSession {
                 || error == ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
     }
 
-    /** Returns whether there is no session any more. */
+    /** Returns true if there is no session any more. */
     private boolean updateSession(Sent sent, int id) {
         if (sent.full()) {
             sessionRejected = id == NO_SESSION;
@@ -329,23 +336,26 @@ final class FetcherSession {
     private @Nullable FetchPartitionResult handlePartition(PartitionId id, PartitionData data, long number) {
         ByteBuf records = data.records() instanceof BufferRecords some ? some.buffer() : null;
         PartitionState partition = followed.get(id);
-        FetchPartitionResult news =
+        FetchPartitionResult result =
                 partition == null || partition.paused ? null : toResult(partition, data, records, number);
-        if (records != null && !(news instanceof FetchPartitionResult.Fetched)) {
+        if (records != null && !(result instanceof FetchPartitionResult.Fetched)) {
             records.release();
         }
-        if (partition != null && news != null && !(news instanceof FetchPartitionResult.Progress)) {
+        if (partition != null && result != null && !(result instanceof FetchPartitionResult.Progress)) {
             partition.paused = true;
             pausedCount++;
             processingCount++;
-            processingBytes += news instanceof FetchPartitionResult.Fetched fetched
+            processingBytes += result instanceof FetchPartitionResult.Fetched fetched
                     ? fetched.records().readableBytes()
                     : 0;
         }
-        return news;
+        return result;
     }
 
-    /** What was asked before the partition was named last is old, but for how far others are. */
+    /**
+     * A response to a request older than the partition's last listing is stale. Only its high watermark and log start
+     * offset are used.
+     */
     private static @Nullable FetchPartitionResult toResult(
             PartitionState partition, PartitionData data, @Nullable ByteBuf records, long number) {
         PartitionId id = partition.id;

@@ -11,11 +11,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The one connection to a leader: opened when it is wanted, and again after it broke, with growing pauses while that fails. */
+/** The connection to one leader. Connects on demand, and reconnects with exponential backoff. */
 final class LeaderConnection {
 
     private static final System.Logger LOG = System.getLogger(LeaderConnection.class.getName());
-    /** The listener on which nodes serve each other. */
+    /** The listener for traffic between nodes. */
     private static final String PEER = "peer";
 
     private final int leader;
@@ -26,19 +26,19 @@ final class LeaderConnection {
     private @Nullable PeerConnection open;
     private boolean connecting;
     private boolean closed;
-    /** In a row, since the leader last answered. */
+    /** The number of consecutive failures since the leader last responded. */
     private int failures;
 
     private boolean worked;
 
     /**
-     * @param tasks runs everything here, one after the other
-     * @param connected told when there is a connection
-     * @param lost told when there is none any more
+     * @param tasks runs all work of this object serially
+     * @param connected called when a connection is established
+     * @param lost called when the connection has closed
      */
-    LeaderConnection(int leader, FetcherContext world, Executor tasks, Runnable connected, Runnable lost) {
+    LeaderConnection(int leader, FetcherContext context, Executor tasks, Runnable connected, Runnable lost) {
         this.leader = leader;
-        this.context = world;
+        this.context = context;
         this.tasks = tasks;
         this.connected = connected;
         this.lost = lost;
@@ -49,7 +49,7 @@ final class LeaderConnection {
         return open;
     }
 
-    /** Sees to it that there is a connection, sooner or later: at once unless the last one was of no use. */
+    /** Starts connecting unless that is already done. Backs off first if the last connection got no response. */
     void ensureConnected() {
         if (open == null && !connecting && !closed) {
             connecting = true;
@@ -61,7 +61,7 @@ final class LeaderConnection {
         }
     }
 
-    /** The leader has answered on it. */
+    /** Records that the leader responded on this connection. */
     void worked() {
         if (!worked && failures > 0) {
             LOG.log(INFO, "Fetching from node {0} again", leader);
@@ -116,9 +116,9 @@ final class LeaderConnection {
         failed(String.valueOf(cause.getMessage()));
     }
 
-    private void failed(String why) {
+    private void failed(String reason) {
         if (++failures == 1) {
-            LOG.log(WARNING, "Cannot fetch from node {0}, and tries on: {1}", leader, why);
+            LOG.log(WARNING, "Cannot fetch from node {0}: {1}. Retrying.", leader, reason);
         }
         connectLater();
     }
@@ -136,20 +136,20 @@ final class LeaderConnection {
                         }));
     }
 
-    /** Gives the connection up, if there is one. */
+    /** Closes the current connection, if there is one. */
     void disconnect() {
-        PeerConnection gone = open;
-        if (gone != null) {
+        PeerConnection current = open;
+        if (current != null) {
             open = null;
             if (!worked) {
                 failures++;
             }
-            gone.close();
+            current.close();
             lost.run();
         }
     }
 
-    /** For good. */
+    /** Closes the connection permanently. */
     void close() {
         closed = true;
         disconnect();

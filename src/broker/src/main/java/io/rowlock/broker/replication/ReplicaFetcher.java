@@ -30,18 +30,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches from one leader what this node follows there: keeps the connection, sends what {@link FetcherSession} decides, and
- * hands what comes to the partitions. What concerns one partition holds up no other. Thread-safe; everything runs in turn on
- * whichever thread brings it.
+ * Fetches the partitions that this node follows from one leader. Maintains the connection, sends the requests that
+ * {@link FetcherSession} builds, and passes the results to the partitions. A slow partition does not delay the others.
+ *
+ * <p>Thread-safe. All work runs serially, on the threads that submit it.
  */
 final class ReplicaFetcher {
 
     private static final System.Logger LOG = System.getLogger(ReplicaFetcher.class.getName());
     private static final short FETCH_VERSION = 18;
-    /** The session epoch of a request that is of no session. */
+    /** The session epoch of a sessionless fetch. */
     private static final int WITHOUT_SESSION = -1;
 
-    /** A partition that follows this leader, for as long as the leader's epoch lasts. */
+    /** A partition that follows this leader during one leader epoch. */
     private final class FollowedPartition implements PartitionListener {
         final PartitionId id;
         final Partition partition;
@@ -56,7 +57,10 @@ final class ReplicaFetcher {
             this.leaderEpoch = leaderEpoch;
         }
 
-        /** The leader sends consumers here for what this log has, and so hears where it begins. */
+        /**
+         * Sends log start offset changes to the leader, which redirects consumers here only for offsets that this log
+         * has.
+         */
         @Override
         public void changed(Partition changed) {
             LogSnapshot log = changed.view().snapshot();
@@ -75,25 +79,25 @@ final class ReplicaFetcher {
     private final Map<PartitionId, FollowedPartition> following = new HashMap<>();
     private @Nullable Timer sendTimer;
     private long pausedUntilNanos;
-    /** The broker epoch under which the session of this connection named what it follows. */
+    /** The broker epoch with which this connection's session was started. */
     private long sessionBrokerEpoch;
 
     private int rejections;
-    /** Whether the connection is kept although nothing is followed. */
+    /** Whether to stay connected even if no partition is followed. */
     private boolean watching;
 
     private boolean probing;
     private boolean closed;
 
-    ReplicaFetcher(int leader, FetcherContext world) {
+    ReplicaFetcher(int leader, FetcherContext context) {
         this.leader = leader;
-        this.context = world;
-        this.session = new FetcherSession(world.limits());
-        this.connection = new LeaderConnection(leader, world, tasks, this::onConnected, this::onDisconnected);
-        this.pausedUntilNanos = world.clock().monotonicNanos();
+        this.context = context;
+        this.session = new FetcherSession(context.limits());
+        this.connection = new LeaderConnection(leader, context, tasks, this::onConnected, this::onDisconnected);
+        this.pausedUntilNanos = context.clock().monotonicNanos();
     }
 
-    /** Follows the leader under that epoch, and no longer under an earlier one. */
+    /** Starts fetching a partition in this leader epoch, and stops fetching it in an earlier one. */
     void follow(PartitionId id, Partition partition, int leaderEpoch) {
         tasks.execute(() -> {
             if (!closed) {
@@ -124,14 +128,16 @@ final class ReplicaFetcher {
         }
     }
 
-    private void onLogStartChanged(FollowedPartition each, long logStart) {
-        if (isCurrent(each)) {
-            session.updateLogStart(each.id, logStart, now());
+    private void onLogStartChanged(FollowedPartition followed, long logStart) {
+        if (isCurrent(followed)) {
+            session.updateLogStart(followed.id, logStart, now());
             maybeSend();
         }
     }
 
-    /** Keeps a connection also while nothing is followed here, so that this node notices when the other one ends; or not any more. */
+    /**
+     * Sets whether to stay connected even if no partition is followed, so that this node notices when the peer stops.
+     */
     void watch(boolean keep) {
         tasks.execute(() -> {
             watching = keep;
@@ -141,7 +147,7 @@ final class ReplicaFetcher {
         });
     }
 
-    /** Asks the other node, if there is a connection, whether this one still counts as a member there. */
+    /** Asks the peer, if connected, whether it still accepts this node's broker epoch. */
     void probeMembership() {
         tasks.execute(() -> {
             PeerConnection open = connection.get();
@@ -149,16 +155,16 @@ final class ReplicaFetcher {
                 return;
             }
             probing = true;
-            FetchRequest question = new FetchRequest()
+            FetchRequest request = new FetchRequest()
                     .setClusterId(context.image().get().clusterId())
                     .setSessionEpoch(WITHOUT_SESSION);
-            question.replicaState()
+            request.replicaState()
                     .setReplicaId(context.nodeId())
                     .setReplicaEpoch(context.brokerEpoch().getAsLong());
-            open.send(ApiKey.FETCH, FETCH_VERSION, question, context.limits().requestTimeout())
-                    .whenComplete((answer, failure) -> tasks.execute(() -> {
+            open.send(ApiKey.FETCH, FETCH_VERSION, request, context.limits().requestTimeout())
+                    .whenComplete((message, failure) -> tasks.execute(() -> {
                         probing = false;
-                        if (answer instanceof FetchResponse response) {
+                        if (message instanceof FetchResponse response) {
                             context.peers().onResponse(leader);
                             onProbeResult(ErrorCode.forCode(response.errorCode()));
                         }
@@ -172,12 +178,14 @@ final class ReplicaFetcher {
         }
     }
 
-    /** The leader has registered anew: who speaks on the old connection may be another process, or nobody. */
+    /**
+     * Reconnects after the leader registered again, because the old connection may lead to another process or be dead.
+     */
     void reconnect() {
         tasks.execute(connection::disconnect);
     }
 
-    /** Ends the connection; answers that come now are void. */
+    /** Closes the connection. Later responses are discarded. */
     void close() {
         tasks.execute(() -> {
             closed = true;
@@ -187,9 +195,11 @@ final class ReplicaFetcher {
         });
     }
 
-    /** A defect ends the connection and not the fetching: what was under way is asked for again. */
-    private void failed(Throwable defect) {
-        LOG.log(ERROR, "Fetching from node " + leader + " failed and begins anew", defect);
+    /**
+     * An unexpected exception closes the connection. Fetching resumes on a new one, and repeats the requests in flight.
+     */
+    private void failed(Throwable cause) {
+        LOG.log(ERROR, "Fetching from node " + leader + " failed unexpectedly. Reconnecting.", cause);
         connection.disconnect();
     }
 
@@ -197,30 +207,33 @@ final class ReplicaFetcher {
         return context.clock().monotonicNanos();
     }
 
-    private boolean isCurrent(FollowedPartition each) {
-        return following.get(each.id) == each;
+    private boolean isCurrent(FollowedPartition followed) {
+        return following.get(followed.id) == followed;
     }
 
-    private void requestPosition(FollowedPartition each) {
-        each.partition
+    private void requestPosition(FollowedPartition followed) {
+        followed.partition
                 .followerLog()
-                .position(each.leaderEpoch)
+                .position(followed.leaderEpoch)
                 .whenComplete((result, failure) -> tasks.execute(() -> {
-                    if (isCurrent(each)) {
-                        if (result instanceof FollowResult.Continue here) {
-                            afterThrottle(each, () -> session.follow(each.id, here.position(), now()));
+                    if (isCurrent(followed)) {
+                        if (result instanceof FollowResult.Continue next) {
+                            afterThrottle(followed, () -> session.follow(followed.id, next.position(), now()));
                         } else {
-                            retryLater(each);
+                            retryLater(followed);
                         }
                     }
                 }));
     }
 
-    /** Has more fetched, as soon as the throttle lets it: what the leader is not asked for it does not send. */
-    private void afterThrottle(FollowedPartition each, Runnable ask) {
-        Duration pause = context.throttle().pause(each.id, context.nodeId());
+    /**
+     * Runs {@code resume} when the replication throttle allows it. The leader sends nothing for the partition until
+     * then.
+     */
+    private void afterThrottle(FollowedPartition followed, Runnable resume) {
+        Duration pause = context.throttle().pause(followed.id, context.nodeId());
         if (pause.isZero()) {
-            ask.run();
+            resume.run();
             maybeSend();
             return;
         }
@@ -228,27 +241,30 @@ final class ReplicaFetcher {
                 .schedule(
                         pause,
                         () -> tasks.execute(() -> {
-                            if (isCurrent(each)) {
-                                afterThrottle(each, ask);
+                            if (isCurrent(followed)) {
+                                afterThrottle(followed, resume);
                             }
                         }));
     }
 
-    /** The metadata may have moved on, or this replica is not open yet, or the leader's is not: all passes, or the replica ends. */
-    private void retryLater(FollowedPartition each) {
-        each.failures++;
-        session.unfollow(each.id, now());
-        Status status = each.partition.view().status();
+    /**
+     * Retries after a backoff. The cause is temporary: outdated metadata, or a replica that is not open yet on either
+     * node.
+     */
+    private void retryLater(FollowedPartition followed) {
+        followed.failures++;
+        session.unfollow(followed.id, now());
+        Status status = followed.partition.view().status();
         if (status == Status.OFFLINE || status.isTerminal()) {
-            // One that comes back is followed anew: the metadata calls it offline first, and then not any more.
+            // A replica that comes back is followed again when the metadata stops listing it as offline.
             return;
         }
         context.scheduler()
                 .schedule(
-                        context.backoff(each.failures),
+                        context.backoff(followed.failures),
                         () -> tasks.execute(() -> {
-                            if (isCurrent(each)) {
-                                requestPosition(each);
+                            if (isCurrent(followed)) {
+                                requestPosition(followed);
                             }
                         }));
     }
@@ -273,7 +289,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /** Sends what there is to send, or sees to it that it happens in time. */
+    /** Sends the requests that are due, or sets a timer for the next one. */
     private void maybeSend() {
         cancelSendTimer();
         PeerConnection open = connection.get();
@@ -281,7 +297,7 @@ final class ReplicaFetcher {
             return;
         }
         if (sessionBrokerEpoch != context.brokerEpoch().getAsLong()) {
-            // A new registration has to acknowledge everything itself, and a session leaves out what has not changed.
+            // A new broker epoch must acknowledge every partition again, but a session omits unchanged partitions.
             connection.disconnect();
             return;
         }
@@ -290,12 +306,12 @@ final class ReplicaFetcher {
             scheduleSend(pausedUntilNanos, now);
             return;
         }
-        SendTime turn = session.nextSendTime(now);
-        while (turn instanceof SendTime.Now) {
+        SendTime sendTime = session.nextSendTime(now);
+        while (sendTime instanceof SendTime.Now) {
             send(open);
-            turn = session.nextSendTime(now);
+            sendTime = session.nextSendTime(now);
         }
-        if (turn instanceof SendTime.At at) {
+        if (sendTime instanceof SendTime.At at) {
             scheduleSend(at.nanos(), now);
         }
     }
@@ -309,13 +325,13 @@ final class ReplicaFetcher {
                 session.nextRequest().setClusterId(context.image().get().clusterId());
         request.replicaState().setReplicaId(context.nodeId()).setReplicaEpoch(sessionBrokerEpoch);
         open.send(ApiKey.FETCH, FETCH_VERSION, request, context.limits().requestTimeout())
-                .whenComplete((answer, failure) -> tasks.execute(() -> {
+                .whenComplete((message, failure) -> tasks.execute(() -> {
                     if (connection.get() != open) {
-                        FetchResponseBuffers.release(answer);
-                    } else if (answer instanceof FetchResponse response) {
+                        FetchResponseBuffers.release(message);
+                    } else if (message instanceof FetchResponse response) {
                         onResponse(response, open.loop());
                     } else {
-                        // Whoever waits for an answer hears of the end of the connection, too.
+                        // The request failed. Disconnecting resets the session.
                         connection.disconnect();
                     }
                 }));
@@ -324,12 +340,12 @@ final class ReplicaFetcher {
     private void onResponse(FetchResponse response, Executor host) {
         context.peers().onResponse(leader);
         Outcome outcome = session.onResponse(response, now());
-        if (outcome instanceof Outcome.Results news) {
+        if (outcome instanceof Outcome.Results accepted) {
             rejections = 0;
             connection.worked();
-            news.results().forEach(each -> handleResult(each, host));
-        } else if (outcome instanceof Outcome.Rejected refused) {
-            onRejected(refused.error());
+            accepted.results().forEach(result -> handleResult(result, host));
+        } else if (outcome instanceof Outcome.Rejected rejected) {
+            onRejected(rejected.error());
         }
         maybeSend();
     }
@@ -338,79 +354,80 @@ final class ReplicaFetcher {
         rejections++;
         LOG.log(
                 rejections == 1 ? WARNING : DEBUG,
-                "Node {0} refuses to be followed: {1}; it is asked again",
+                "Node {0} rejected a replica fetch with {1}. Retrying.",
                 leader,
                 error);
         pausedUntilNanos = now() + context.backoff(rejections).toNanos();
         context.refreshMetadata().run();
     }
 
-    private void handleResult(FetchPartitionResult news, Executor host) {
-        FollowedPartition each = following.get(news.partition());
-        if (each == null) {
-            throw new IllegalStateException("the session tells of a partition that is not followed");
+    private void handleResult(FetchPartitionResult fetchResult, Executor host) {
+        FollowedPartition followed = following.get(fetchResult.partition());
+        if (followed == null) {
+            throw new IllegalStateException("the session returned a partition that is not followed");
         }
-        if (news instanceof FetchPartitionResult.Failed failed) {
+        if (fetchResult instanceof FetchPartitionResult.Failed failed) {
             session.onProcessed(0);
-            failed(each, failed.error());
-        } else if (news instanceof FetchPartitionResult.Progress progress) {
-            each.partition
+            failed(followed, failed.error());
+        } else if (fetchResult instanceof FetchPartitionResult.Progress progress) {
+            followed.partition
                     .followerLog()
                     .appendFromLeader(
-                            each.leaderEpoch,
+                            followed.leaderEpoch,
                             FetchResponseBuffers.NONE,
                             progress.highWatermark(),
                             progress.logStartOffset(),
                             host)
                     .whenComplete((result, failure) -> {});
         } else {
-            int bytes = news instanceof FetchPartitionResult.Fetched fetched
+            int bytes = fetchResult instanceof FetchPartitionResult.Fetched fetched
                     ? fetched.records().readableBytes()
                     : 0;
-            context.throttle().record(each.id, context.nodeId(), bytes);
-            process(each, bytes, () -> applyToLog(each, news, host));
+            context.throttle().record(followed.id, context.nodeId(), bytes);
+            process(followed, bytes, () -> applyToLog(followed, fetchResult, host));
         }
     }
 
     private static CompletionStage<FollowResult> applyToLog(
-            FollowedPartition each, FetchPartitionResult news, Executor host) {
-        FollowerLog log = each.partition.followerLog();
-        if (news instanceof FetchPartitionResult.Fetched fetched) {
+            FollowedPartition followed, FetchPartitionResult fetchResult, Executor host) {
+        FollowerLog log = followed.partition.followerLog();
+        if (fetchResult instanceof FetchPartitionResult.Fetched fetched) {
             return log.appendFromLeader(
-                    each.leaderEpoch, fetched.records(), fetched.highWatermark(), fetched.logStartOffset(), host);
+                    followed.leaderEpoch, fetched.records(), fetched.highWatermark(), fetched.logStartOffset(), host);
         }
-        if (news instanceof FetchPartitionResult.Diverged diverged) {
-            return log.truncate(each.leaderEpoch, diverged.end());
+        if (fetchResult instanceof FetchPartitionResult.Diverged diverged) {
+            return log.truncate(followed.leaderEpoch, diverged.end());
         }
-        if (news instanceof FetchPartitionResult.OutOfRange outOfRange) {
-            return log.truncateFullyAndStartAt(each.leaderEpoch, outOfRange.logStartOffset());
+        if (fetchResult instanceof FetchPartitionResult.OutOfRange outOfRange) {
+            return log.truncateFullyAndStartAt(followed.leaderEpoch, outOfRange.logStartOffset());
         }
-        throw new IllegalArgumentException("nothing to change by " + news);
+        throw new IllegalArgumentException("unexpected fetch result " + fetchResult);
     }
 
-    private void process(FollowedPartition each, int bytes, Supplier<CompletionStage<FollowResult>> change) {
+    private void process(FollowedPartition followed, int bytes, Supplier<CompletionStage<FollowResult>> change) {
         begin(change)
                 .whenComplete((result, failure) -> tasks.execute(() -> {
                     session.onProcessed(bytes);
                     if (failure != null) {
                         LOG.log(
                                 ERROR,
-                                "What node " + leader + " sent for " + each.partition + " met a defect",
+                                "Unexpected error while applying the fetch response of node " + leader
+                                        + " to partition " + followed.partition,
                                 failure);
                     }
-                    if (isCurrent(each)) {
-                        if (result instanceof FollowResult.Continue here) {
-                            each.failures = 0;
-                            afterThrottle(each, () -> session.resumeAt(each.id, here.position(), now()));
+                    if (isCurrent(followed)) {
+                        if (result instanceof FollowResult.Continue next) {
+                            followed.failures = 0;
+                            afterThrottle(followed, () -> session.resumeAt(followed.id, next.position(), now()));
                         } else {
-                            retryLater(each);
+                            retryLater(followed);
                         }
                     }
                     maybeSend();
                 }));
     }
 
-    /** However it fails, it is settled: nothing waits for it for ever. */
+    /** Turns an exception into a failed stage, so that the result is always marked as processed. */
     private static CompletionStage<FollowResult> begin(Supplier<CompletionStage<FollowResult>> change) {
         try {
             return change.get();
@@ -419,9 +436,9 @@ final class ReplicaFetcher {
         }
     }
 
-    private void failed(FollowedPartition each, ErrorCode error) {
-        LOG.log(DEBUG, "Node {0} does not serve {1} to its follower: {2}", leader, each.partition, error);
-        retryLater(each);
+    private void failed(FollowedPartition followed, ErrorCode error) {
+        LOG.log(DEBUG, "Node {0} rejected the replica fetch of {1} with {2}", leader, followed.partition, error);
+        retryLater(followed);
         context.refreshMetadata().run();
     }
 }

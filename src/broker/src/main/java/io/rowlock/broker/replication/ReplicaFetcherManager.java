@@ -19,33 +19,33 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the partitions of this node follow their leaders: reads from the metadata which follow whom, and keeps one {@link
- * ReplicaFetcher} for each of those nodes. To be told of metadata after {@link ReplicaManager}. Thread-safe; does not block.
+ * Keeps one {@link ReplicaFetcher} per leader that this node follows, and assigns partitions to the fetchers from the
+ * metadata. Must receive each metadata change after {@link ReplicaManager}. Thread-safe, never blocks.
  */
 public final class ReplicaFetcherManager {
 
-    /** Between two looks whether others have to be asked how this node stands. */
+    /** The interval between checks whether to ask the peers about this node's membership. */
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
 
-    /** Whom a partition follows. */
+    /** The leader and epoch that a partition follows. */
     private record FetchAssignment(Partition partition, int leader, int leaderEpoch) {}
 
     private final ReplicaManager partitions;
     private final FetcherContext context;
     private final Map<UUID, SortedMap<Integer, FetchAssignment>> assignments = new TreeMap<>();
     private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
-    /** Those to which a connection is kept in any case. */
+    /** The peers to stay connected to even if no partition follows them. */
     private Set<Integer> watched = Set.of();
 
-    /** How many partitions follow each leader. */
+    /** The number of followed partitions, by leader. */
     private final Map<Integer, Integer> partitionCounts = new TreeMap<>();
 
     private boolean stopped;
 
-    /** Follows nobody before it is told of metadata. */
-    public ReplicaFetcherManager(ReplicaManager partitions, FetcherContext world) {
+    /** Fetches nothing before the first {@link #apply}. */
+    public ReplicaFetcherManager(ReplicaManager partitions, FetcherContext context) {
         this.partitions = partitions;
-        this.context = world;
+        this.context = context;
     }
 
     /** Call once. */
@@ -70,7 +70,7 @@ public final class ReplicaFetcherManager {
         }
     }
 
-    /** Follows the cluster from one image to the next. */
+    /** Applies a metadata change. */
     public synchronized void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
         if (stopped) {
             return;
@@ -145,32 +145,32 @@ public final class ReplicaFetcherManager {
         SortedMap<Integer, FetchAssignment> known =
                 now.isEmpty() ? assignments.remove(topic) : assignments.put(topic, now);
         SortedMap<Integer, FetchAssignment> before = known == null ? new TreeMap<>() : known;
-        before.forEach((index, course) -> {
-            if (!course.equals(now.get(index))) {
-                removePartition(new PartitionId(topic, index), course);
+        before.forEach((index, assignment) -> {
+            if (!assignment.equals(now.get(index))) {
+                removePartition(new PartitionId(topic, index), assignment);
             }
         });
-        now.forEach((index, course) -> {
-            if (!course.equals(before.get(index))) {
-                addPartition(new PartitionId(topic, index), course);
+        now.forEach((index, assignment) -> {
+            if (!assignment.equals(before.get(index))) {
+                addPartition(new PartitionId(topic, index), assignment);
             }
         });
     }
 
-    private void addPartition(PartitionId id, FetchAssignment course) {
-        partitionCounts.merge(course.leader(), 1, Integer::sum);
-        fetcher(course.leader()).follow(id, course.partition(), course.leaderEpoch());
+    private void addPartition(PartitionId id, FetchAssignment assignment) {
+        partitionCounts.merge(assignment.leader(), 1, Integer::sum);
+        fetcher(assignment.leader()).follow(id, assignment.partition(), assignment.leaderEpoch());
     }
 
-    private void removePartition(PartitionId id, FetchAssignment course) {
-        partitionCounts.computeIfPresent(course.leader(), (leader, count) -> count == 1 ? null : count - 1);
-        ReplicaFetcher fetcher = fetchers.get(course.leader());
+    private void removePartition(PartitionId id, FetchAssignment assignment) {
+        partitionCounts.computeIfPresent(assignment.leader(), (leader, count) -> count == 1 ? null : count - 1);
+        ReplicaFetcher fetcher = fetchers.get(assignment.leader());
         if (fetcher != null) {
             fetcher.unfollow(id);
         }
     }
 
-    /** Follows nobody any more; what partitions were handed already they may still write. */
+    /** Stops all fetchers. Partitions may still write the records that they have already received. */
     public synchronized void stop() {
         stopped = true;
         fetchers.values().forEach(ReplicaFetcher::close);

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How fast replicas are copied that are not in sync yet, at one end of the copying (KIP-73): of the replicas of this node that their
- * topics name. What is in sync is never held back and not counted. Thread-safe, never blocks.
+ * Limits the replication rate of throttled replicas on this node, on either the leader or the follower side (KIP-73).
+ * Replicas in the ISR are neither throttled nor counted. Thread-safe, never blocks.
  */
 public final class ReplicationThrottle {
 
-    /** What was not used within this time is lost. */
+    /** Unused quota expires after this time. */
     private static final double BURST_SECONDS = 1;
-    /** Another look after so long at the latest: the rate may have changed. */
+    /** The longest pause, after which the caller checks again, because the rate may have changed. */
     private static final double PAUSE_SECONDS_MAX = 1;
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -34,18 +34,18 @@ public final class ReplicationThrottle {
     private final Supplier<MetadataImage> image;
     private final int nodeId;
     private final Clock clock;
-    /** By the text of the setting: the partitions whose replica on this node is in it. */
+    /** The throttled partitions on this node, cached by the text of the topic setting. */
     private final Map<String, Set<Integer>> lists = new ConcurrentHashMap<>();
 
-    /** Guarded by this: bytes copied beyond the rate; below 0 what may be copied at once. */
+    /** The bytes copied beyond the rate, or the allowed burst if negative. Guarded by this. */
     private double debt;
 
     private long countedNanos;
 
     /**
-     * @param topicSetting that names the replicas
-     * @param bytesPerSecond {@link Long#MAX_VALUE} for no bound
-     * @param image the newest
+     * @param topicSetting the name of the topic setting that lists the throttled replicas
+     * @param bytesPerSecond supplies the rate, or {@link Long#MAX_VALUE} for no limit
+     * @param image supplies the latest metadata
      * @param nodeId this node
      */
     public ReplicationThrottle(
@@ -58,7 +58,7 @@ public final class ReplicationThrottle {
         this.countedNanos = clock.monotonicNanos();
     }
 
-    /** How long to wait before {@code follower} copies more of the partition, or before asking again; zero if it may now. */
+    /** Zero if {@code follower} may fetch the partition now, otherwise the delay before the caller checks again. */
     public Duration pause(PartitionId partition, int follower) {
         long rate = bytesPerSecond.getAsLong();
         if (rate == Long.MAX_VALUE || !isThrottled(partition, follower)) {
@@ -74,7 +74,7 @@ public final class ReplicationThrottle {
         }
     }
 
-    /** {@code follower} copies so much of the partition. */
+    /** Counts the bytes of the partition that {@code follower} fetched. */
     public void record(PartitionId partition, int follower, int bytes) {
         long rate = bytesPerSecond.getAsLong();
         if (rate == Long.MAX_VALUE || bytes == 0 || !isThrottled(partition, follower)) {
@@ -95,23 +95,23 @@ public final class ReplicationThrottle {
 
     private boolean isThrottled(PartitionId partition, int follower) {
         TopicInfo topic = image.get().topic(partition.topicId());
-        String named = topic == null ? null : topic.configs().get(topicSetting);
+        String replicaList = topic == null ? null : topic.configs().get(topicSetting);
         if (topic == null
-                || named == null
-                || named.isEmpty()
+                || replicaList == null
+                || replicaList.isEmpty()
                 || partition.index() >= topic.partitions().size()
                 || topic.partitions().get(partition.index()).inSyncReplicas().contains(follower)) {
             return false;
         }
-        return named.equals(ALL) || localPartitions(named).contains(partition.index());
+        return replicaList.equals(ALL) || localPartitions(replicaList).contains(partition.index());
     }
 
-    private Set<Integer> localPartitions(String named) {
+    private Set<Integer> localPartitions(String replicaList) {
         if (lists.size() > LISTS_MAX) {
             lists.clear();
         }
         return lists.computeIfAbsent(
-                named,
+                replicaList,
                 text -> Stream.of(text.split(","))
                         .map(replica -> replica.split(":"))
                         .filter(replica -> Integer.parseInt(replica[1].trim()) == nodeId)

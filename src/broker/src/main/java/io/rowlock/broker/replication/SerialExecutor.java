@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Runs tasks one at a time and in their order, on the thread that brought the first of those that wait: what belongs to one of
- * these needs no lock and no thread. For short tasks that do not block. Thread-safe.
+ * Runs tasks one at a time and in order, on the thread that finds the queue empty. State confined to it needs no lock
+ * and no thread of its own. For short, non-blocking tasks. Thread-safe.
  */
 final class SerialExecutor implements Executor {
 
@@ -16,7 +16,7 @@ final class SerialExecutor implements Executor {
     private final AtomicInteger count = new AtomicInteger();
     private final Consumer<Throwable> failed;
 
-    /** @param failed hears of a task that failed; the next ones run all the same */
+    /** @param failed receives a task's exception; later tasks still run */
     SerialExecutor(Consumer<Throwable> failed) {
         this.failed = failed;
     }
@@ -35,12 +35,13 @@ final class SerialExecutor implements Executor {
     private void run() {
         Runnable next = waiting.poll();
         if (next == null) {
-            throw new IllegalStateException("a task was counted that is not there");
+            throw new IllegalStateException("the task count is positive, but the queue is empty");
         }
         try {
             next.run();
         } catch (RuntimeException | Error e) {
-            // An error too, such as memory that ran out: what is counted and not run would stop all that follows.
+            // Also catches an Error such as OutOfMemoryError. Otherwise the count would stay above 0, and no later task
+            // would run.
             failed.accept(e);
         }
     }

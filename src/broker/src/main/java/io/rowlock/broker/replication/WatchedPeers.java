@@ -8,12 +8,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Whom a node watches although it follows nothing there: those that come next by their ids, in a ring. So each node is watched by
- * as many, two of which are needed to notice its end, and the connections do not grow with the square of the nodes.
+ * Chooses the peers that a node stays connected to even if it follows none of their partitions: the next node ids in a
+ * ring.
+ *
+ * <p>Every node has the same number of watchers, and 2 of them suffice to report its failure. The number of connections
+ * grows linearly with the cluster.
  */
 final class WatchedPeers {
 
-    /** Two witnesses, and one in their place. */
+    /** 2 reporters and 1 spare. */
     static final int COUNT = 3;
 
     private WatchedPeers() {}
@@ -24,7 +27,7 @@ final class WatchedPeers {
                 .map(NodeInfo::id)
                 .sorted(Comparator.comparing((Integer id) -> id < self).thenComparing(id -> id))
                 .limit(COUNT)
-                // In the same order in every process, so that simulations repeat.
+                // Sorted, so that simulations are deterministic.
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

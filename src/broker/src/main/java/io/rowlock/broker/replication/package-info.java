@@ -1,7 +1,4 @@
-/**
- * The follower's end of replication: one connection and one incremental fetch session (KIP-227) to each node that leads
- * something this node follows, whatever the number of partitions.
- */
+/** The follower side of replication, with one connection and one incremental fetch session (KIP-227) per leader. */
 @NullMarked
 package io.rowlock.broker.replication;
 

@@ -100,7 +100,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void whatTheReplicasHaveNotConfirmedStays() throws IOException {
+    void recordsAboveTheHighWatermarkCannotBeDeleted() throws IOException {
         Partition partition = start(2);
         PartitionInfo two = new PartitionInfo(0, 1, 5, 1, List.of(1, 2), List.of(1, 2));
         node.assign(SimulatedPartitions.topic("a", 1, two));
@@ -138,7 +138,7 @@ class DeleteRecordsTest {
 
     /** Else whoever of them leads next would bring back what somebody was told is gone. */
     @Test
-    void nobodyIsAnsweredBeforeAllInSyncBeginThere() throws IOException {
+    void theResponseWaitsForTheWholeIsr() throws IOException {
         Partition partition = startWithFollowers(3, 1, 2, 3);
         fetched(partition, 2, 0);
         List<DeleteRecordsResponse> answers = ask("a", 2);
@@ -156,7 +156,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void whoLeavesTheReplicasInSyncIsNotWaitedFor() throws IOException {
+    void aReplicaThatLeavesTheIsrIsNotWaitedFor() throws IOException {
         Partition partition = startWithFollowers(3, 1, 2, 3);
         fetched(partition, 2, 0);
         List<DeleteRecordsResponse> answers = ask("a", 2);
@@ -167,7 +167,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void aFollowerThatDoesNotFollowIsWaitedForUntilTheTimeIsUp() throws IOException {
+    void aStalledFollowerTimesTheRequestOut() throws IOException {
         Partition partition = startWithFollowers(3, 1, 2);
         List<DeleteRecordsResponse> answers = ask("a", 2);
         node.pass(Duration.ofMillis(TIMEOUT_MS));
@@ -180,7 +180,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void whoeverLeadsNextHasToBeAsked() throws IOException {
+    void aLeaderChangeFailsTheRequest() throws IOException {
         startWithFollowers(3, 1, 2);
         List<DeleteRecordsResponse> answers = ask("a", 2);
         node.owner.runAll();
@@ -189,7 +189,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void aLeaderThatMayHaveBeenDeposedPromisesNothingAlone() throws IOException {
+    void aLeaderThatMayBeFencedDoesNotRespondAlone() throws IOException {
         Partition partition = startWithFollowers(3, 1);
         node.leaseHeld = false;
         List<DeleteRecordsResponse> answers = ask("a", 2);
@@ -224,14 +224,14 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void internalTopicsAreRefused() throws IOException {
+    void internalTopicsAreRejected() throws IOException {
         node.start();
         node.assign(SimulatedPartitions.topic("__consumer_offsets", 1, 5));
         assertThat(delete("__consumer_offsets", 0)).isEqualTo(error(ErrorCode.INVALID_TOPIC_EXCEPTION));
     }
 
     @Test
-    void nobodyIsAnsweredBeforeTheStartIsDurable() throws IOException {
+    void theResponseWaitsUntilTheLogStartIsDurable() throws IOException {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         node.diskPool = tasks::add;
         Partition partition = start(3);
@@ -279,7 +279,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void theTimeOfARequestIsLimited() throws IOException {
+    void theRequestTimeoutIsLimited() throws IOException {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         node.diskPool = tasks::add;
         Partition partition = start(3);
@@ -294,7 +294,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void aStartThatCannotBeKeptIsAnError() throws IOException {
+    void aFailedCheckpointWriteIsAnError() throws IOException {
         Partition partition = start(3);
         node.disk.setFaults(new DiskFaults(1000, 0));
         assertThat(delete("a", 1)).isEqualTo(error(ErrorCode.KAFKA_STORAGE_ERROR));
@@ -304,7 +304,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void whatWasAnsweredSurvivesACrash() throws IOException {
+    void anAcknowledgedDeletionSurvivesACrash() throws IOException {
         start(3);
         assertThat(delete("a", 2)).isEqualTo(upTo(2));
         node.die(false);
@@ -317,7 +317,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void aCheckpointFromBeforeTakesNothingBack() throws IOException {
+    void anOlderCheckpointDoesNotLowerTheLogStart() throws IOException {
         node.policy = SimulatedPartitions.FSYNC;
         Partition partition = start(3);
         node.syncAll();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** How much one answer to DescribeProducers takes in. */
+/** The size limit of a DescribeProducers response. */
 class DescribedProducersTest {
 
     private static final TopicInfo TOPIC = topic("t", 1, led(0), led(1), led(2));
@@ -42,7 +42,7 @@ class DescribedProducersTest {
     }
 
     @Test
-    void theOthersAreToBeAskedForAgain() throws IOException {
+    void partitionsBeyondTheLimitGetARetriableError() throws IOException {
         sim.start();
         sim.assign(TOPIC);
         for (int partition = 0; partition < 3; partition++) {

@@ -56,7 +56,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void newsOfTheClusterOpenNothingOnANodeThatStops() {
+    void metadataChangesOpenNothingOnAStoppingNode() {
         sim.assign(TOPIC);
         sim.syncAll();
         sim.partitions().close(BROKER_EPOCH);
@@ -67,7 +67,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void closingAcknowledgesWhatIsUnderWayAndLeavesNothingToRecover() throws IOException {
+    void closingAcknowledgesPendingAppendsAndLeavesNothingToRecover() throws IOException {
         Partition partition = sim.assign(TOPIC);
         sim.syncAll();
         Append syncing = sim.append(partition, 1);
@@ -96,7 +96,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void whoeverAsksWhileATopicGrowsIsAnswered() {
+    void lookupsWorkWhilePartitionsAreAdded() {
         PartitionInfo led = TOPIC.partitions().get(0);
         sim.assign(TOPIC);
         List<ErrorCode> answers = new ArrayList<>();
@@ -112,7 +112,7 @@ class PartitionLifecycleTest {
 
     /** A store that tells everything anew may yet know what was deleted; what it only does not know keeps its files. */
     @Test
-    void ofTopicsThatAreMissingFromEverythingOnlyTheDeletedLoseTheirFiles() throws IOException {
+    void onlyDeletedTopicsLoseTheirFilesWhenMissingFromACompleteImage() throws IOException {
         TopicInfo unknown = topic("u", 2, 0);
         Partition deleted = sim.assign(TOPIC);
         Partition missing = sim.assign(unknown);
@@ -127,7 +127,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void anErrorWhereLogsAreOpenedStopsOnePartitionAndNobodyWaitsForIt() {
+    void anErrorWhileOpeningFailsOnePartitionAndBlocksNothing() {
         Partition other = sim.assign(topic("u", 2, 0));
         sim.logPool = task -> {
             throw new LinkageError("nothing is missing but in this test");
@@ -141,7 +141,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void anErrorWhereLogsAreClosedIsNoCleanStop() throws IOException {
+    void anErrorWhileClosingIsNoCleanShutdown() throws IOException {
         TopicInfo deleted = topic("u", 2, 0);
         sim.assign(TOPIC);
         sim.assign(deleted);
@@ -161,7 +161,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void closingWhatIsSettledSyncsNothing() throws IOException {
+    void closingASyncedLogSyncsNothing() throws IOException {
         Partition partition = sim.assign(TOPIC);
         sim.append(partition, ALL);
         sim.syncAll();
@@ -179,7 +179,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void whatIsSettledIsLedUnderTheNewestEpoch() {
+    void aSettledPartitionIsLedInTheNewestEpoch() {
         List<Integer> epochs = new ArrayList<>();
         for (int epoch = 0; epoch < 3; epoch++) {
             sim.announce(topic("t", 1, epoch));
@@ -192,7 +192,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void aPartitionThatIsOfflineLeavesNoMarkOfACleanStop() throws IOException {
+    void anOfflinePartitionPreventsTheCleanShutdownMarker() throws IOException {
         Partition partition = sim.assign(TOPIC);
         sim.disk.setFaults(new DiskFaults(0, 1000));
         sim.append(partition, 1);
@@ -208,7 +208,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void deletingRefusesWhatWaitsAndRemovesTheFilesAfterTheSyncUnderWay() throws IOException {
+    void deletingRejectsPendingAppendsAndRemovesTheFilesAfterTheRunningSync() throws IOException {
         Partition partition = sim.assign(TOPIC);
         sim.syncAll();
         Append syncing = sim.append(partition, 1);
@@ -249,7 +249,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void afterACrashOnlyWhatCameAfterTheCheckpointIsLookedAt() throws IOException {
+    void recoveryScansOnlyTheDataAfterTheCheckpoint() throws IOException {
         Partition partition = sim.assign(TOPIC);
         sim.append(partition, 1);
         sim.syncAll();
@@ -267,7 +267,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void withoutACheckpointEverythingIsLookedAt() throws IOException {
+    void withoutACheckpointRecoveryScansEverything() throws IOException {
         Partition partition = sim.assign(TOPIC);
         sim.append(partition, 1);
         sim.append(partition, 1);
@@ -295,7 +295,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void whatDidNotMoveIsNotSyncedAgain() {
+    void anUnchangedLogIsNotSyncedAgain() {
         Partition partition = sim.assign(TOPIC);
         sim.append(partition, 1);
         sim.syncAll();
@@ -306,7 +306,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void whereNothingWaitsForSyncsClosedSegmentsMoveTheCheckpoint() throws IOException {
+    void withoutSyncBeforeAckRolledSegmentsAdvanceTheCheckpoint() throws IOException {
         sim.policy = ASYNC;
         sim.segmentBytes = 200;
         Partition partition = sim.assign(TOPIC);
@@ -394,7 +394,7 @@ class PartitionLifecycleTest {
     }
 
     @Test
-    void aLogThatAFullDiskDidNotLetBeOpenedIsOpenedOnceThereIsSpace() {
+    void aLogThatFailedToOpenOnAFullDiskOpensOnceThereIsSpace() {
         sim.disk.setCapacity(sim.disk.usedBytes());
         Partition partition = sim.assign(TOPIC);
         assertThat(partition.view().status()).isEqualTo(Status.OFFLINE);

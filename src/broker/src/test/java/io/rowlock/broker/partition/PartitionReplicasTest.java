@@ -46,7 +46,7 @@ import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One replica among others, step by step: what a leader hears of its followers, and a follower of its leader. */
+/** Replication of one partition, step by step, from the leader's and the follower's side. */
 class PartitionReplicasTest {
 
     private final SimulatedPartitions sim = new SimulatedPartitions();
@@ -141,7 +141,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoHasEverythingJoinsAndCountsFromThen() {
+    void aCaughtUpFollowerJoinsTheIsrAndCountsAtOnce() {
         Partition leader = assign(led(NODE, 1, 1, NODE));
         sim.append(leader, ALL);
         sim.syncAll();
@@ -167,7 +167,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aLeaderKnowsWhereTheLogsBeginOfThoseInSync() {
+    void aLeaderKnowsTheLogStartOffsetsOfItsIsr() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         assertThat(leader.inSyncFollowers()).isEmpty();
         sim.append(leader, 1);
@@ -187,7 +187,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoMayReadFromFollowersReadsUnderTheEpochThatTheseKnow() {
+    void aFetchFromAFollowerIsCheckedAgainstItsLeaderEpoch() {
         Partition follower = assign(led(2, 3, 1, NODE, 2));
         assertThat(follower.view().checkLeader(3)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         assertThat(follower.view().checkReplica(-1)).isEqualTo(ErrorCode.NONE);
@@ -197,7 +197,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aLeaderDoesWithFewerOnlyOnceTheStoreKnows() {
+    void aLowerMinIsrAppliesOnlyOnceItIsCommitted() {
         sim.minInSyncReplicas = 2;
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         assertThat(sim.proposed).singleElement().satisfies(change -> {
@@ -234,7 +234,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoFallsBehindForTooLongLeavesOnceThatIsAgreed() {
+    void aLaggingFollowerLeavesTheIsrOnceThatIsCommitted() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         Append all = sim.append(leader, ALL);
         sim.pass(Duration.ofSeconds(10));
@@ -255,7 +255,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void roundsLookAtEveryLeaderAndEndWithTheNode() {
+    void theShrinkTaskChecksEveryLeaderAndStopsWithTheNode() {
         assign(led(NODE, 1, 1, NODE, 2));
         IsrShrinkTask rounds = new IsrShrinkTask(sim.partitions(), () -> Duration.ofSeconds(10), sim.scheduler);
         rounds.start();
@@ -270,7 +270,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoHasAllOfAnIdleLogAndGoesOnFetchingStays() {
+    void aFetchingFollowerOfAnIdleLogStaysInTheIsr() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         FollowerSession session = fetched(leader, 2, 20, 1, 0);
         sim.pass(Duration.ofSeconds(60));
@@ -285,7 +285,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoGoesOnFetchingOtherPartitionsAloneLeaves() {
+    void aFollowerThatFetchesOnlyOtherPartitionsLeavesTheIsr() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         FollowerSession session = fetched(leader, 2, 20, 1, 0);
         leader.owner().onFollowerLeft(session, List.of(leader), Runnable::run);
@@ -306,7 +306,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoNamedThePartitionInAnEarlierSessionAloneLeaves() {
+    void aFollowerThatListedThePartitionOnlyInAnEarlierSessionLeavesTheIsr() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         FollowerSession earlier = fetched(leader, 2, 20, 1, 0);
         fetched(leader, 2, 20, 1, 0);
@@ -317,7 +317,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void pastItsLeaseALeaderConfirmsOnlyWhatAnotherConfirmsToo() {
+    void withoutItsLeaseALeaderNeedsAFollowerToAcknowledge() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         Append written = sim.append(leader, 1);
         sim.leaseHeld = false;
@@ -332,7 +332,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void pastItsLeaseALeaderDoesNotJudgeSequences() {
+    void withoutItsLeaseALeaderReturnsNoSequenceErrors() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         sim.append(leader, ALL, batch(7, 0));
         assertThat(error(sim.append(leader, ALL, batch(7, 2)))).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
@@ -342,7 +342,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void pastItsLeaseALeaderAloneInSyncConfirmsNothing() {
+    void withoutItsLeaseTheOnlyIsrMemberAcknowledgesNothing() {
         Partition leader = assign(led(NODE, 1, 1, NODE));
         Append written = sim.append(leader, ALL);
         sim.leaseHeld = false;
@@ -356,7 +356,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whatTheLeaseHeldBackGoesOnSoonAfterItIsBack() {
+    void waitingWorkResumesSoonAfterTheLeaseIsBack() {
         Partition leader = assign(led(NODE, 1, 1, NODE));
         IsrShrinkTask rounds = new IsrShrinkTask(sim.partitions(), () -> Duration.ofMinutes(1), sim.scheduler);
         sim.lease = new LeaseMonitor(sim.lease, () -> sim.leaseOf, rounds::checkNow, sim.scheduler);
@@ -373,7 +373,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aLeadershipOfAnEarlierRegistrationHasNoPartInTheNextLease() {
+    void aLeaderOfAnEarlierBrokerEpochCannotUseTheNextLease() {
         Partition leader = assign(led(NODE, 1, 1, NODE));
         Append written = sim.append(leader, ALL);
         // Deposed and registered anew, of which the image knows nothing yet.
@@ -421,7 +421,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aFollowerAppendsAndSaysWhereToGoOnOnceItIsSynced() {
+    void aFollowerReturnsItsNextPositionAfterTheSync() {
         Partition follower = assign(led(2, 4, 1, NODE, 2));
         assertThat(get(follower.followerLog().position(4))).isEqualTo(at(4, 0, -1));
         ByteBuf records = Unpooled.copiedBuffer(sent(0, 3, 2), sent(2, 4, 1), sent(9, 4, 1));
@@ -438,7 +438,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whatDoesNotFitIsLeftOutAndAskedForAgain() {
+    void invalidRecordsAreDroppedAndFetchedAgain() {
         Partition follower = assign(led(2, 4, 1, NODE, 2));
         get(fromLeader(follower, 4, sent(0, 4, 3), 0, 0));
         ByteBuf damaged = sent(3, 4, 1);
@@ -464,7 +464,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whatNeverFitsIsToldOnce() {
+    void repeatedInvalidRecordsAreLoggedOnce() {
         Partition follower = assign(led(2, 4, 1, 2, NODE));
         Logger log = Logger.getLogger(FollowerRole.class.getName());
         List<LogRecord> told = new ArrayList<>();
@@ -489,7 +489,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void anErrorLeavesNobodyWaiting() {
+    void anErrorLeavesNoCallWaiting() {
         Partition follower = assign(led(2, 4, 1, 2, NODE));
         AtomicBoolean broken = new AtomicBoolean(true);
         follower.subscribeToWrites(changed -> {
@@ -502,7 +502,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void theLogIsCutWhereItPartsFromTheLeaders() {
+    void theLogIsTruncatedWhereItDivergesFromTheLeaders() {
         Partition follower = assign(led(2, 6, 1, NODE, 2));
         get(fromLeader(follower, 6, Unpooled.copiedBuffer(sent(0, 1, 1), sent(1, 3, 1), sent(2, 5, 1)), 1, 0));
         assertThat(get(follower.followerLog().truncate(6, new EpochEnd(4, 8)))).isEqualTo(at(6, 2, 3));
@@ -513,7 +513,7 @@ class PartitionReplicasTest {
 
     /** Another leader, elected without having been in sync, has the log cut while the disk is busy. */
     @Test
-    void aStartFromBeforeACutDeletesNothingAfterIt() throws IOException {
+    void aLogStartChosenBeforeATruncationDeletesNothingAfterIt() throws IOException {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         sim.diskPool = tasks::add;
         Partition follower = followerAskedToBeginAtThree();
@@ -528,7 +528,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aStartFromBeforeACutIsNotThatOfWhatIsWrittenAfterIt() {
+    void aLogStartChosenBeforeATruncationDoesNotApplyToLaterWrites() {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         sim.diskPool = tasks::add;
         Partition follower = followerAskedToBeginAtThree();
@@ -540,7 +540,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aStartThatTheDiskDidNotTakeIsTriedAgain() {
+    void aFailedLogStartCheckpointIsRetried() {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         sim.diskPool = tasks::add;
         Partition follower = followerAskedToBeginAtThree();
@@ -563,7 +563,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aCutWaitsForTheSyncUnderWayAndForNothingElse() {
+    void aTruncationWaitsOnlyForTheRunningSync() {
         Partition follower = assign(led(2, 6, 1, NODE, 2));
         CompletionStage<FollowResult> appended = fromLeader(follower, 6, sent(0, 6, 1), 0, 0);
         sim.owner.runAll();
@@ -576,7 +576,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aFullDiskHoldsAFollowerUpAndLosesNothing() {
+    void aFullDiskDelaysAFollowerAndLosesNothing() {
         Partition follower = assign(led(2, 4, 1, NODE, 2));
         get(fromLeader(follower, 4, sent(0, 4, 1), 0, 0));
         sim.disk.setCapacity(1);
@@ -605,7 +605,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whatIsConfirmedIsNotedAnewOfAPartitionThatMovedAwayAndCameBack() throws IOException {
+    void theHighWatermarkIsCheckpointedAgainAfterAPartitionMovesAwayAndBack() throws IOException {
         sim.policy = SimulatedPartitions.ASYNC;
         TopicPartition name = new TopicPartition("t", 0);
         sim.append(assign(led(NODE, 1, 1, NODE)), ALL, batch(5));
@@ -619,7 +619,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void aPartitionThatMovesAwayGoesWithItsFiles() throws IOException {
+    void aReassignedPartitionIsRemovedWithItsFiles() throws IOException {
         Partition partition = assign(led(NODE, 1, 1, NODE, 2));
         Append waits = sim.append(partition, ALL);
         PartitionInfo elsewhere = new PartitionInfo(0, 2, 2, 2, List.of(2, 3), List.of(2));
@@ -634,7 +634,7 @@ class PartitionReplicasTest {
     }
 
     @Test
-    void whoReadsAsAReplicaHearsOfWhatIsWritten() {
+    void aWriteListenerIsNotifiedOfEveryWrite() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));
         AtomicInteger clients = new AtomicInteger();
         AtomicInteger replicas = new AtomicInteger();

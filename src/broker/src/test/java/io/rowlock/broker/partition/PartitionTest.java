@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader acknowledges, shows and refuses, step by step. */
+/** A leader's acknowledgements, views and rejections, step by step. */
 class PartitionTest {
 
     private final SimulatedPartitions sim = new SimulatedPartitions();
@@ -95,7 +95,7 @@ class PartitionTest {
     }
 
     @Test
-    void oneSyncIsUnderWayAndTheNextCoversWhatCameMeanwhile() {
+    void oneSyncRunsAtATimeAndTheNextCoversLaterWrites() {
         Partition partition = leader();
         sim.syncAll();
         Append first = sim.append(partition, 1);
@@ -114,7 +114,7 @@ class PartitionTest {
 
     /** It may have been held back for the company of others, who do not come. */
     @Test
-    void whatNobodyWaitsForIsSeenSoonToo() {
+    void recordsThatNoAppendWaitsForBecomeVisibleSoon() {
         Partition partition = leader();
         sim.syncAll();
         sim.append(partition, ALL);
@@ -128,7 +128,7 @@ class PartitionTest {
     }
 
     @Test
-    void whatIsQueuedTogetherIsWrittenTogether() {
+    void appendsThatAreQueuedTogetherAreWrittenTogether() {
         Partition partition = leader();
         sim.syncAll();
         for (int i = 0; i < 5; i++) {
@@ -163,7 +163,7 @@ class PartitionTest {
     }
 
     @Test
-    void theClusterHearsThatAReplicaIsOfflineAndThatItIsBack() throws IOException {
+    void anOfflineReplicaAndItsReturnAreReported() throws IOException {
         Partition partition = leader();
         sim.syncAll();
         assertThat(sim.reported).isEmpty();
@@ -195,7 +195,7 @@ class PartitionTest {
     }
 
     @Test
-    void aSyncThatDiesOfADefectIsAFailedSync() {
+    void anUnexpectedExceptionInASyncIsAFailedSync() {
         Partition partition = leader();
         sim.syncAll();
         Append append = sim.append(partition, 1);
@@ -244,7 +244,7 @@ class PartitionTest {
     }
 
     @Test
-    void aDuplicateIsAnsweredOnlyOnceTheOriginalIsDurable() {
+    void aDuplicateIsAcknowledgedOnlyOnceTheOriginalIsDurable() {
         Partition partition = leader();
         sim.syncAll();
         Append original = sim.append(partition, 1, batch(7, 0));
@@ -265,7 +265,7 @@ class PartitionTest {
     }
 
     @Test
-    void aDuplicateOfWhatTheDiskMayHaveLostIsRefused() {
+    void aDuplicateOfAPossiblyLostBatchIsRejected() {
         Partition partition = leader();
         sim.syncAll();
         Append original = sim.append(partition, 1, batch(7, 0));
@@ -277,7 +277,7 @@ class PartitionTest {
     }
 
     @Test
-    void aGapInAProducersSequenceIsRefused() {
+    void aGapInAProducersSequenceIsRejected() {
         Partition partition = leader();
         sim.append(partition, 1, batch(7, 0));
         Append gap = sim.append(partition, 1, batch(7, 2));
@@ -289,7 +289,7 @@ class PartitionTest {
     }
 
     @Test
-    void moreInSyncReplicasThanThereAreReplicasCannotBeAskedFor() {
+    void minIsrIsLimitedToTheReplicationFactor() {
         sim.minInSyncReplicas = 3;
         Partition partition = leader();
         Append append = sim.append(partition, ALL);
@@ -298,7 +298,7 @@ class PartitionTest {
     }
 
     @Test
-    void withTooFewInSyncReplicasTheHighWatermarkStandsStill() {
+    void belowMinIsrTheHighWatermarkDoesNotAdvance() {
         sim.minInSyncReplicas = 2;
         Partition partition = sim.assign(topic("t", 1, info(0, 0, List.of(NODE))));
         assertRefused(sim.append(partition, ALL), ErrorCode.NOT_ENOUGH_REPLICAS);
@@ -309,7 +309,7 @@ class PartitionTest {
     }
 
     @Test
-    void whatAnotherReplicaHasNotConfirmedWaitsUntilThatLeavesTheInSyncReplicas() {
+    void anUnreplicatedAppendWaitsUntilTheFollowerLeavesTheIsr() {
         Partition partition = sim.assign(topic("t", 1, info(0, 0, List.of(NODE, 2))));
         Append all = sim.append(partition, ALL);
         sim.syncAll();
@@ -325,7 +325,7 @@ class PartitionTest {
     }
 
     @Test
-    void waitingForOtherReplicasEndsWithTheTimeOfTheRequest() {
+    void theWaitForFollowersEndsWithTheRequestTimeout() {
         Partition partition = sim.assign(topic("t", 1, info(0, 0, List.of(NODE, 2))));
         Append all = sim.append(partition, ALL);
         sim.syncAll();
@@ -389,7 +389,7 @@ class PartitionTest {
     }
 
     @Test
-    void aFormerLeaderRefusesWhatWaits() {
+    void aFormerLeaderRejectsPendingAppends() {
         Partition partition = leader();
         sim.syncAll();
         Append written = sim.append(partition, 1);
@@ -456,7 +456,7 @@ class PartitionTest {
     }
 
     @Test
-    void closedSegmentsAreSyncedEvenWhereNothingWaitsForThat() {
+    void rolledSegmentsAreSyncedEvenWithoutSyncBeforeAck() {
         sim.policy = ASYNC;
         sim.segmentBytes = 200;
         Partition partition = leader();

@@ -25,7 +25,7 @@ class ReplicaSimulationTest {
     }
 
     @Test
-    void whatIsConfirmedStaysInEveryHistory() throws IOException {
+    void acknowledgedRecordsSurviveEveryHistory() throws IOException {
         ReplicaSimulation.Tally tally = new ReplicaSimulation.Tally();
         for (int seed = FIRST; seed < FIRST + HISTORIES; seed++) {
             try {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs in a mutant, too: says what goes wrong among the replicas of a seed, or nothing. */
+/** Runs the replica simulation for a seed, also in a mutant. Returns the violation, or null. */
 public final class SeededReplicas implements LongFunction<@Nullable String> {
     static final int STEPS = 1000;
 

@@ -13,7 +13,7 @@ class FetcherLimitsTest {
     /** A longer answer than a connection takes would end it again and again. */
     @ParameterizedTest
     @ValueSource(ints = {1 << 20, 300 << 20, Integer.MAX_VALUE})
-    void whatIsAskedForFitsIntoAnAnswer(int responseMaxBytes) {
+    void theRequestedBytesFitIntoAResponse(int responseMaxBytes) {
         BrokerSettings settings =
                 BrokerSettings.of(Map.of("replica.fetch.response.max.bytes", Integer.toString(responseMaxBytes)));
         int records = FetcherLimits.of(settings.replication()).responseMaxBytes();

@@ -102,12 +102,12 @@ class FetcherSessionTest {
     }
 
     @Test
-    void asksForNothingWhereNothingIsFollowed() {
+    void sendsNothingIfNoPartitionIsFollowed() {
         assertWaits();
     }
 
     @Test
-    void beginsASessionAndThenWaitsForNews() {
+    void startsASessionAndThenWaitsForData() {
         session.follow(id(0), at(0), now);
         session.follow(id(1), at(8), now);
         FetchRequest first = next();
@@ -135,7 +135,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void doesNotAcknowledgeWhatIsNotConfirmedAndGoesOnWithTheOthers() {
+    void pausesAnUnconfirmedPartitionAndContinuesWithTheOthers() {
         begin(2);
         answer(data(0, 100));
         assertThat(session.nextSendTime(now)).isEqualTo(new SendTime.At(now + LINGER_NANOS));
@@ -153,7 +153,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void saysWhereALogBeginsNowButNotWhatIsNotConfirmed() {
+    void sendsANewLogStartButNoUnconfirmedOffset() {
         begin(2);
         session.updateLogStart(id(0), 0, now);
         assertWaits();
@@ -170,7 +170,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void waitsForNothingWhileAllThatItFollowsIsBeingWritten() {
+    void doesNotPollWhileAllPartitionsArePaused() {
         begin(1);
         answer(data(0, 100));
         now += LINGER_NANOS;
@@ -181,7 +181,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void gathersWhatIsConfirmedWhileOthersAreUnderWay() {
+    void acknowledgementsLingerWhileOtherPartitionsAreBeingWritten() {
         begin(4);
         answer(data(0, 10), data(1, 10), data(2, 10));
         session.onProcessed(10);
@@ -212,7 +212,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void asksForNoMoreThanThereIsRoomFor() {
+    void requestsNoMoreBytesThanAreAvailable() {
         begin(3);
         answer(data(0, 400), data(1, 599));
         now += LINGER_NANOS;
@@ -237,7 +237,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void whatWasAskedUnderAnEarlierEpochIsVoid() {
+    void aResponseForAnEarlierEpochIsDropped() {
         begin(2);
         session.unfollow(id(0), now);
         session.follow(id(0), new FetchPosition(6, 0, -1, 0), now);
@@ -251,7 +251,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void anAnswerToARequestBeforeTheOneThatNamedItTellsAtMostHowFarOthersAre() {
+    void aStaleResponseGivesAtMostProgress() {
         begin(2);
         // Dealt with before the answer that told of it left the session: named again while an older request waits.
         session.resumeAt(id(0), at(3), now);
@@ -261,7 +261,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void anAnswerOfAnotherPartitionIsDropped() {
+    void aResultForAnotherPartitionIsDropped() {
         begin(1);
         ByteBuf stray = Unpooled.buffer().writeZero(10);
         assertThat(answer(data(9, 0).setRecords(new BufferRecords(stray)))).isEmpty();
@@ -269,7 +269,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void forgetsWhatItFollowsNoMore() {
+    void forgetsUnfollowedPartitions() {
         begin(2);
         session.unfollow(id(0), now);
         assertThat(forgotten(next())).containsExactly(0);
@@ -281,7 +281,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void tellsWhereLogsPartAndWhatIsOutOfRangeAndWhatFailed() {
+    void reportsDivergenceOutOfRangeAndErrors() {
         begin(3);
         assertThat(answer(
                         data(0, 0)
@@ -319,7 +319,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void beginsNoSessionBeforeAllAnswersOfTheLastOneAreThere() {
+    void startsNoSessionBeforeAllResponsesOfTheLastOneArrived() {
         begin(1);
         session.follow(id(1), at(0), now);
         next();
@@ -330,7 +330,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void aRefusalIsToldAndBeginsAnew() {
+    void aRejectionIsReportedAndStartsANewSession() {
         begin(1);
         assertThat(session.onResponse(failed(ErrorCode.STALE_BROKER_EPOCH), now))
                 .isEqualTo(new Outcome.Rejected(ErrorCode.STALE_BROKER_EPOCH));
@@ -338,7 +338,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void namesEverythingEachTimeWhereTheLeaderHasNoRoomForASession() {
+    void listsAllPartitionsEachTimeIfTheLeaderGrantsNoSession() {
         session.follow(id(0), at(0), now);
         next();
         session.onResponse(response(data(0, 0)).setSessionId(0), now);
@@ -349,7 +349,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void beginsAnewOnAnotherConnection() {
+    void startsANewSessionOnANewConnection() {
         begin(2);
         answer(data(1, 10));
         session.onDisconnect(now);
@@ -361,7 +361,7 @@ class FetcherSessionTest {
     }
 
     @Test
-    void namesNoMoreAtOnceThanALeaderTakes() {
+    void limitsThePartitionsPerRequest() {
         for (int i = 0; i < FetcherSession.PARTITIONS_PER_REQUEST_MAX + 1; i++) {
             session.follow(id(i), at(0), now);
         }

@@ -138,7 +138,7 @@ class LeaderConnectionTest {
     }
 
     @Test
-    void connectsToWhereTheLeaderServesItsPeers() {
+    void connectsToTheLeadersPeerEndpoint() {
         register(7);
         connection.ensureConnected();
         connection.ensureConnected();
@@ -151,7 +151,7 @@ class LeaderConnectionTest {
     }
 
     @Test
-    void tellsWhoRefusedAndTriesAgainWithGrowingPausesUpToTheLongest() {
+    void reportsARefusedConnectionAndRetriesWithBackoff() {
         register(7);
         connection.ensureConnected();
         for (int i = 1; i <= 20; i++) {
@@ -168,7 +168,7 @@ class LeaderConnectionTest {
     }
 
     @Test
-    void looksUpTheAddressAnewForEachTry() {
+    void looksUpTheAddressForEachAttempt() {
         connection.ensureConnected();
         assertThat(way.tries).isEmpty();
         register(7);

@@ -41,7 +41,7 @@ class ReplicationThrottleTest {
     }
 
     @Test
-    void holdsBackWhatIsCopiedFasterThanItMay() {
+    void delaysFetchesAboveTheRate() {
         ReplicationThrottle throttle = throttle("0:1,1:3");
         assertThat(throttle.pause(partition(0), NEW)).isZero();
         throttle.record(partition(0), NEW, 500);
@@ -61,7 +61,7 @@ class ReplicationThrottleTest {
     }
 
     @Test
-    void concernsNeitherWhatIsInSyncNorWhatIsNotNamed() {
+    void ignoresIsrMembersAndUnlistedReplicas() {
         ReplicationThrottle throttle = throttle("0:1,1:3");
         throttle.record(partition(0), IN_SYNC, 1_000_000);
         throttle.record(partition(1), NEW, 1_000_000);

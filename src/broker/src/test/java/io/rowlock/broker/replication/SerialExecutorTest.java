@@ -12,7 +12,7 @@ class SerialExecutorTest {
     private final SerialExecutor tasks = new SerialExecutor(failure -> done.add(String.valueOf(failure.getMessage())));
 
     @Test
-    void runsWhatATaskBringsAfterIt() {
+    void aTaskSubmittedByATaskRunsAfterIt() {
         tasks.execute(() -> {
             tasks.execute(() -> done.add("second"));
             done.add("first");
@@ -21,7 +21,7 @@ class SerialExecutorTest {
     }
 
     @Test
-    void goesOnAfterATaskThatFailedWhateverItMet() {
+    void continuesAfterAnyFailureOfATask() {
         tasks.execute(() -> {
             throw new IllegalStateException("a defect");
         });

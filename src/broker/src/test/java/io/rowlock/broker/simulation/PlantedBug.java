@@ -43,7 +43,7 @@ enum PlantedBug {
             6,
             new Change(
                     "partition.FollowerLog", "follower != null && follower.follows(leaderEpoch)", "follower != null")),
-    /** Whoever hands fetches to the owner has looked at the epoch, too, but may have done so too early. */
+    /** The fetch handler checks the epoch too, but the epoch may change before the owner runs the fetch. */
     LEADER_COUNTS_FETCHES_OF_ANOTHER_EPOCH(
             SeededReplicas.class,
             1,
@@ -57,8 +57,8 @@ enum PlantedBug {
             7,
             new Change(
                     "partition.LeaderRole",
-                    "long confirmedHere = log.confirmedEndOffset();",
-                    "long confirmedHere = log.endOffset();")),
+                    "long localEnd = log.confirmedEndOffset();",
+                    "long localEnd = log.endOffset();")),
     ELECTION_OUTSIDE_OF_THE_IN_SYNC_REPLICAS(
             SeededCluster.class,
             1,

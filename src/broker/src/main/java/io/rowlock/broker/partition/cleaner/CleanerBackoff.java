@@ -13,9 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The logs whose last compaction failed, and when each may be tried again: after a pause that doubles each time, so that one
- * that needs what is not there keeps no other waiting, or not before the next start where trying again does not help, unless
- * other settings may. Thread-safe.
+ * Tracks the logs whose last compaction failed, so that they do not starve the other logs. Thread-safe.
+ *
+ * <p>A transient failure is retried after a backoff that doubles each time. Other failures are retried after a restart,
+ * or after a change of the cleaner settings if the log is not corrupt.
  */
 final class CleanerBackoff {
 
@@ -28,10 +29,10 @@ final class CleanerBackoff {
     private final Supplier<Duration> firstPause;
     private final Map<PartitionKey, Failure> failures = new ConcurrentHashMap<>();
 
-    /** @param corrupt whether the log itself is at fault, so that no setting helps */
+    /** @param corrupt whether the log is corrupt, so that no setting helps */
     private record Failure(Duration pause, long sinceNanos, boolean permanent, boolean corrupt) {}
 
-    /** @param firstPause how long a log waits that failed once; between a second and ten minutes in any case */
+    /** @param firstPause the backoff after the first failure; every backoff is kept between 1 second and 10 minutes */
     CleanerBackoff(Clock clock, Supplier<Duration> firstPause) {
         this.clock = clock;
         this.firstPause = firstPause;
@@ -42,68 +43,71 @@ final class CleanerBackoff {
         return least.compareTo(PAUSE_MAX) < 0 ? least : PAUSE_MAX;
     }
 
-    /** Whether the log must not be tried now. */
+    /** Whether the log must not be compacted now. */
     boolean isBackingOff(PartitionKey key) {
-        Failure setback = failures.get(key);
-        return setback != null
-                && (setback.permanent()
-                        || clock.monotonicNanos() - setback.sinceNanos()
-                                < setback.pause().toNanos());
+        Failure failure = failures.get(key);
+        return failure != null
+                && (failure.permanent()
+                        || clock.monotonicNanos() - failure.sinceNanos()
+                                < failure.pause().toNanos());
     }
 
-    /** Takes note of a failure, and tells of the first in a row. */
+    /** Records and logs a failure. Repeated transient failures are logged at DEBUG. */
     void failed(PartitionKey key, Throwable cause) {
         Failure before = failures.get(key);
-        boolean forGood = !isTransient(cause);
-        boolean damaged = cause instanceof CorruptLogException;
+        boolean permanent = !isTransient(cause);
+        boolean corrupt = cause instanceof CorruptLogException;
         Duration pause = before == null
                 ? bounded(firstPause.get())
                 : bounded(before.pause().multipliedBy(2));
-        failures.put(key, new Failure(pause, clock.monotonicNanos(), forGood, damaged));
-        String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-        if (forGood) {
+        failures.put(key, new Failure(pause, clock.monotonicNanos(), permanent, corrupt));
+        String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        if (permanent) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Cannot compact partition {0}: {1}. It is served as it is and not compacted again before {2}; the others"
-                            + " are.",
+                    "Cannot compact partition {0}: {1}. The partition is still served, but is not compacted "
+                            + "until {2}. Other partitions are not affected.",
                     key,
-                    why,
-                    damaged ? "the next start" : "the next start or a change of log.cleaner settings");
+                    reason,
+                    corrupt ? "the next start" : "the next start or a change of log.cleaner settings");
             LOG.log(System.Logger.Level.DEBUG, "Cause", cause);
         } else {
             LOG.log(
                     before == null ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-                    "Cannot compact partition {0} now: {1}. It is served as it is and tried again later; the others are"
-                            + " compacted.",
+                    "Cannot compact partition {0} now: {1}. The partition is still served, and compaction is "
+                            + "retried later. Other partitions are not affected.",
                     key,
-                    why);
+                    reason);
         }
     }
 
-    /** What the disk or the system refused once it may grant later. Damage stays, and so does a defect. */
+    /** An I/O error may go away. Corruption and bugs do not. */
     private static boolean isTransient(Throwable cause) {
         return cause instanceof IOException
                 && !(cause instanceof CorruptLogException)
                 && !(cause instanceof UncleanableLogException);
     }
 
-    /** The log was compacted. */
+    /** Clears the backoff after a successful compaction. */
     void succeeded(PartitionKey key) {
         if (failures.remove(key) != null) {
-            LOG.log(System.Logger.Level.INFO, "Partition {0} can be compacted again.", key);
+            LOG.log(System.Logger.Level.INFO, "Compaction of partition {0} works again", key);
         }
     }
 
-    /** Has those tried again that were given up and are not damaged: it may be that they lacked memory, or had too much of it. */
+    /**
+     * Allows a retry of permanent failures other than corruption, because the buffers may have been too small or too
+     * large.
+     */
     void settingsChanged() {
-        failures.values().removeIf(setback -> setback.permanent() && !setback.corrupt());
+        failures.values().removeIf(failure -> failure.permanent() && !failure.corrupt());
     }
 
     boolean isEmpty() {
         return failures.isEmpty();
     }
 
-    /** Forgets those that are not among {@code keys}. */
+    /** Drops the failures of partitions that are not in {@code keys}. */
     void retain(Set<PartitionKey> keys) {
         failures.keySet().retainAll(keys);
     }

@@ -3,14 +3,14 @@ package io.rowlock.broker.partition.cleaner;
 import java.time.Duration;
 
 /**
- * How a node compacts, under Kafka's meanings.
+ * The log cleaner's settings, with Kafka's meanings.
  *
- * @param threads {@code log.cleaner.threads}: how many logs are compacted at once
- * @param keyBytesMax {@code log.cleaner.dedupe.buffer.size}: what the maps of keys may take together
- * @param keyLoadFactor {@code log.cleaner.io.buffer.load.factor}: how full they may become
- * @param bufferBytes {@code log.cleaner.io.buffer.size}: what the buffers for reading and writing take together
- * @param bytesPerSecondMax {@code log.cleaner.io.max.bytes.per.second}, read and written, of all threads together
- * @param backoff {@code log.cleaner.backoff.ms}: when to look again where nothing was to be done
+ * @param threads {@code log.cleaner.threads}: the number of logs that are compacted at once
+ * @param keyBytesMax {@code log.cleaner.dedupe.buffer.size}: the total size of the offset maps
+ * @param keyLoadFactor {@code log.cleaner.io.buffer.load.factor}: their maximum load factor
+ * @param bufferBytes {@code log.cleaner.io.buffer.size}: the total size of the read and write buffers
+ * @param bytesPerSecondMax {@code log.cleaner.io.max.bytes.per.second}: reads and writes of all threads together
+ * @param backoff {@code log.cleaner.backoff.ms}: the delay after finding no log to compact
  */
 public record CleanerSettings(
         int threads,
@@ -26,7 +26,7 @@ public record CleanerSettings(
         return keyBytesMax / threads;
     }
 
-    /** Each thread has one buffer to read into and one to write from. */
+    /** Each thread has one read buffer and one write buffer. */
     int bytesPerBuffer() {
         return Math.max(BUFFER_BYTES_MIN, bufferBytes / threads / 2);
     }

@@ -5,14 +5,16 @@ import java.time.Duration;
 import java.util.function.DoubleSupplier;
 
 /**
- * Spreads what compaction reads and writes over time. What was handled is owed in bytes and worked off at the rate of the
- * moment, so that a rate that changes holds for what is owed, too: at the old one a pause may last for days. Thread-safe.
+ * Limits the I/O rate of compaction. Thread-safe.
+ *
+ * <p>The debt is kept in bytes rather than as a deadline, so that a new rate also applies to it. A pause computed with
+ * the old rate could last for days.
  */
 final class CleanerThrottle {
 
     private static final double NANOS_PER_SECOND = 1_000_000_000.0;
 
-    /** What one step should take of a second's bytes: less would be pauses without work. */
+    /** A step processes this fraction of one second's bytes. */
     private static final int STEPS_PER_SECOND = 20;
 
     private static final int STEP_BYTES_MIN = 4 * 1024;
@@ -23,14 +25,14 @@ final class CleanerThrottle {
     private double debtBytes;
     private long updatedNanos;
 
-    /** @param bytesPerSecond above 0, asked anew each time */
+    /** @param bytesPerSecond supplies the current rate, which is above 0 */
     CleanerThrottle(Clock clock, DoubleSupplier bytesPerSecond) {
         this.clock = clock;
         this.bytesPerSecond = bytesPerSecond;
         this.updatedNanos = clock.monotonicNanos();
     }
 
-    /** How many bytes to handle at once. */
+    /** The number of bytes to process in one step. */
     int stepBytes() {
         return (int)
                 Math.max(STEP_BYTES_MIN, Math.min(STEP_BYTES_MAX, bytesPerSecond.getAsDouble() / STEPS_PER_SECOND));
@@ -42,14 +44,14 @@ final class CleanerThrottle {
         debtBytes += bytes;
     }
 
-    /** How long to pause before more, at the rate of this moment; zero if not at all. */
+    /** The pause before the next step at the current rate, or zero. */
     synchronized Duration pause() {
         double rate = bytesPerSecond.getAsDouble();
         updateDebt(rate);
         return Duration.ofNanos(Math.round(debtBytes / rate * NANOS_PER_SECOND));
     }
 
-    /** Takes off what is owed what the time since the last call was worth. */
+    /** Reduces the debt by the bytes that the rate allowed since the last call. */
     private void updateDebt(double rate) {
         long now = clock.monotonicNanos();
         double worked = (now - updatedNanos) / NANOS_PER_SECOND * rate;

@@ -14,34 +14,34 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compacts one partition's log once: what touches the disk on a cleaner's thread, what changes the log on the partition's owner,
- * in turns. It always comes to an end, which whoever closes the partition waits for.
+ * One compaction of one partition's log. Alternates between a cleaner thread for I/O and the partition's owner for
+ * changes to the log. Always finishes, because closing the partition waits for it.
  */
 final class CompactionJob {
 
-    /** What the job needs of those that started it, and tells them. */
+    /** The job's callbacks to the log cleaner. */
     interface Cleaner {
 
-        /** Prepares the compaction of what {@code input} shows; null if nothing is to be done any more. */
+        /** Prepares the compaction of {@code input}. Returns null if there is nothing to do any more. */
         @Nullable
         LogCompaction prepare(Partition partition, CompactionInput input) throws IOException;
 
-        /** The log is clean as far as the compaction went. */
+        /** The compaction succeeded. */
         void cleaned(Partition partition, LogCompaction compaction) throws IOException;
 
-        /** Files that nobody needs any more. */
+        /** Deletes the replaced segments. */
         void delete(Partition partition, SegmentDeletion files);
 
-        /** The compaction failed; the log is as it was. */
+        /** The compaction failed and left the log unchanged. */
         void failed(Partition partition, Throwable cause);
 
-        /** The job is over, in whatever way. */
+        /** The job ended, with any result. */
         void finished(Partition partition);
     }
 
     private static final System.Logger LOG = System.getLogger(CompactionJob.class.getName());
 
-    /** A stop need not wait for longer than this. */
+    /** The longest single pause, which bounds how long a stop waits for the job. */
     private static final Duration PAUSE_MAX = Duration.ofMillis(100);
 
     private final Partition partition;
@@ -51,7 +51,7 @@ final class CompactionJob {
     private final CleanerThrottle throttle;
     private @Nullable LogCompaction compaction;
 
-    /** @param thread runs what blocks, one task of this job at a time */
+    /** @param thread runs the blocking steps, one at a time for this job */
     CompactionJob(
             Partition partition, Cleaner cleaner, Executor thread, Scheduler scheduler, CleanerThrottle throttle) {
         this.partition = partition;
@@ -61,7 +61,7 @@ final class CompactionJob {
         this.throttle = throttle;
     }
 
-    /** A part of the job that may fail. */
+    /** A step of the job that may fail. */
     private interface Action {
         void run() throws IOException;
     }
@@ -87,8 +87,8 @@ final class CompactionJob {
         try {
             return partition.maintenance().beginCompaction();
         } catch (LogFailedException e) {
-            // Whoever met the failure has told of it.
-            LOG.log(System.Logger.Level.DEBUG, "No compaction of {0}: {1}", partition, e.getMessage());
+            // The failure was logged where it occurred.
+            LOG.log(System.Logger.Level.DEBUG, "Skipping compaction of {0}: {1}", partition, e.getMessage());
             return null;
         }
     }
@@ -131,9 +131,9 @@ final class CompactionJob {
 
     private void replace(LogCompaction current, SegmentReplacement replacement) {
         runOnOwner(() -> {
-            boolean agreed = partition.compaction().beginReplacement(replacement, partition.isFullyReplicated());
+            boolean accepted = partition.compaction().beginReplacement(replacement, partition.isFullyReplicated());
             thread.execute(() -> {
-                if (agreed) {
+                if (accepted) {
                     runOnCleanerOrFailPartition(() -> commit(current, replacement));
                 } else {
                     runOnCleaner(() -> {
@@ -164,15 +164,15 @@ final class CompactionJob {
         });
     }
 
-    /** What fails here leaves the log as it is. */
-    private void runOnCleaner(Action part) {
+    /** Runs a step whose failure leaves the log unchanged. */
+    private void runOnCleaner(Action action) {
         try {
-            part.run();
+            action.run();
         } catch (CompactionAbortedException e) {
             LOG.log(System.Logger.Level.DEBUG, "Compaction of {0} ended: {1}", partition, e.getMessage());
             end();
         } catch (IOException | RuntimeException | Error e) {
-            // An error too, such as a heap too small for a batch: whoever closes the partition waits for the end.
+            // The job must also end after an Error, such as a heap too small for a batch, because a close waits for it.
             try {
                 cleaner.failed(partition, e);
             } finally {
@@ -181,10 +181,12 @@ final class CompactionJob {
         }
     }
 
-    /** What fails here leaves open which files the log has after a crash. */
-    private void runOnCleanerOrFailPartition(Action part) {
+    /**
+     * Runs a step whose failure takes the partition offline, because it is then unknown which files survive a crash.
+     */
+    private void runOnCleanerOrFailPartition(Action action) {
         try {
-            part.run();
+            action.run();
         } catch (IOException | RuntimeException | Error e) {
             runOnOwner(() -> {
                 throw e;
@@ -192,21 +194,21 @@ final class CompactionJob {
         }
     }
 
-    private void runOnOwner(Action part) {
+    private void runOnOwner(Action action) {
         partition.owner().execute(partition, () -> {
             try {
-                part.run();
+                action.run();
             } catch (LogFailedException e) {
                 if (e.outOfSpace() && !partition.compaction().isStopping()) {
-                    // The owner is about to take a write back that met a full disk; then the log works again.
-                    scheduler.schedule(PAUSE_MAX, () -> runOnOwner(part));
+                    // The owner is about to roll back a write that hit a full disk. The log is usable again afterwards.
+                    scheduler.schedule(PAUSE_MAX, () -> runOnOwner(action));
                     return;
                 }
                 LOG.log(System.Logger.Level.DEBUG, "Compaction of {0} ended: {1}", partition, e.getMessage());
                 thread.execute(this::end);
             } catch (IOException | RuntimeException | Error e) {
                 try {
-                    partition.fail("cannot put a compacted segment in place", e);
+                    partition.fail("cannot swap in a compacted segment", e);
                 } finally {
                     thread.execute(this::end);
                 }
@@ -224,7 +226,8 @@ final class CompactionJob {
         } catch (IOException | RuntimeException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Cannot remove what a compaction of {0} left behind: {1}. The next start does.",
+                    "Cannot remove the temporary compaction files of partition {0}: {1}. The next start "
+                            + "removes them.",
                     partition,
                     e.getMessage());
         } finally {

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compacts the logs of a node, always that with the largest dirty share of those that are due and not set back by a failure.
+ * Compacts this node's logs. Picks the log with the highest dirty ratio among those that are due and not backing off.
  * Thread-safe.
  */
 public final class LogCleaner implements CompactionJob.Cleaner {
@@ -53,17 +53,17 @@ public final class LogCleaner implements CompactionJob.Cleaner {
     private final Executor threads;
     private final CleanerThrottle throttle;
 
-    /** What is being compacted. */
+    /** The partitions that are being compacted. */
     private final Set<PartitionKey> busy = ConcurrentHashMap.newKeySet();
 
-    /** What was compacted further than before, and is still busy. */
+    /** The busy partitions whose compaction has advanced the cleaner checkpoint. */
     private final Set<PartitionKey> advanced = ConcurrentHashMap.newKeySet();
 
     private final CleanerBackoff failureBackoff;
-    /** How many compactions may be under way: each line begins one after the other, and pauses where there is none. */
+    /** The number of workers. Each runs one compaction at a time, and sleeps when no log is due. */
     private final AtomicInteger workers = new AtomicInteger();
 
-    /** Of lines that pause. */
+    /** One token per sleeping worker. */
     private final Set<Object> pauses = ConcurrentHashMap.newKeySet();
 
     private final LongAdder done = new LongAdder();
@@ -76,9 +76,9 @@ public final class LogCleaner implements CompactionJob.Cleaner {
     private record Candidate(Partition partition, CleanableRange range) {}
 
     /**
-     * @param files takes segments that left their logs off the disk, late
-     * @param settings in force at the moment
-     * @param threads as many as the settings say, however many that is
+     * @param files deletes the replaced segments after a delay
+     * @param settings supplies the current settings
+     * @param threads provides as many threads as the settings require
      */
     public LogCleaner(
             ReplicaManager partitions,
@@ -106,13 +106,13 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         addWorkers();
     }
 
-    /** Follows settings that changed, if it was started: what is being compacted ends under those it began with. */
+    /** Applies changed settings, if the cleaner was started. Running compactions keep their old settings. */
     public void settingsChanged() {
         if (!started) {
             return;
         }
         failureBackoff.settingsChanged();
-        // Who pauses does so for as long as he is told now.
+        // Sleeping workers restart their sleep with the new backoff.
         for (Object pause : List.copyOf(pauses)) {
             if (pauses.remove(pause)) {
                 scheduleCheck();
@@ -131,7 +131,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         }
     }
 
-    /** Whether the caller's line is one too many, and ends. */
+    /** Returns true if there are too many workers, in which case the calling worker ends. */
     private boolean retireSurplusWorker() {
         int now = workers.get();
         while (now > settings.get().threads()) {
@@ -143,13 +143,13 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         return false;
     }
 
-    /** Begins no further compaction; those under way end with their partitions. */
+    /** Starts no further compaction. Running ones end when their partitions close. */
     public void stop() {
         stopped = true;
     }
 
     private void scheduleCheck() {
-        // Without any pause an idle node would do nothing but look.
+        // With a backoff of 0, an idle node would spin.
         Duration backoff = settings.get().backoff();
         Object pause = new Object();
         pauses.add(pause);
@@ -160,7 +160,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         });
     }
 
-    /** Begins the next compaction, if there is one to begin. */
+    /** Starts the next compaction if a log is due. */
     private void next() {
         if (stopped || retireSurplusWorker()) {
             return;
@@ -169,7 +169,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         try {
             candidate = claimDirtiest();
         } finally {
-            // Whatever went wrong, this thread goes on.
+            // The worker continues after any exception.
             if (candidate == null) {
                 scheduleCheck();
             }
@@ -196,7 +196,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         return dirtiest;
     }
 
-    /** Null if the partition's log is not due. */
+    /** Null if the partition's log is not due for compaction. */
     private @Nullable Candidate candidateFor(Partition partition) {
         CompactionConfig config = partition.settings().compaction();
         PartitionView view = partition.view();
@@ -247,7 +247,8 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         bytesRead.add(stats.bytesRead());
         LOG.log(
                 System.Logger.Level.DEBUG,
-                "Compacted {0} up to offset {1}: {2} bytes became {3}, {4} records went, {5} stayed",
+                "Compacted {0} up to offset {1}: {2} bytes read, {3} bytes written, {4} records removed, "
+                        + "{5} retained",
                 partition,
                 Long.toString(compaction.cleanedUntil()),
                 stats.bytesRead(),
@@ -270,7 +271,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         failureBackoff.failed(partition.key(), cause);
     }
 
-    /** Tells what was compacted. Any thread. */
+    /** Reports the compaction metrics. Any thread. */
     public void read(MetricSink sink) {
         sink.value(BrokerMetrics.COMPACTIONS, done.sum(), "done");
         sink.value(BrokerMetrics.COMPACTIONS, failures.sum(), "failed");
@@ -286,7 +287,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         if (advanced.remove(partition.key()) || failureBackoff.isBackingOff(partition.key())) {
             threads.execute(this::next);
         } else {
-            // The same log would be the dirtiest again.
+            // The job made no progress, so the same log would be picked again.
             scheduleCheck();
         }
     }

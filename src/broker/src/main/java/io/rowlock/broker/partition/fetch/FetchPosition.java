@@ -3,18 +3,17 @@ package io.rowlock.broker.partition.fetch;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 
 /**
- * Where a follower goes on fetching.
+ * A follower's next fetch position.
  *
- * @param leaderEpoch of the leader that it follows
- * @param offset the next it wants; everything below it is confirmed by this replica as its {@link FlushPolicy} asks, since
- *     asking for it acknowledges that
- * @param lastFetchedEpoch leader epoch of the last record before {@code offset}, or -1 in an empty log; by it the leader
- *     notices where the logs part (KIP-595)
- * @param logStartOffset where this replica's log begins
+ * @param leaderEpoch the epoch of the leader that it follows
+ * @param offset the fetch offset. Fetching it acknowledges all earlier records, so the replica has confirmed them as
+ *     its {@link FlushPolicy} requires
+ * @param lastFetchedEpoch the leader epoch of the record before {@code offset}, or -1 in an empty log. The leader uses
+ *     it to detect divergence (KIP-595)
+ * @param logStartOffset the follower's log start offset
  */
 public record FetchPosition(int leaderEpoch, long offset, int lastFetchedEpoch, long logStartOffset) {
 
-    /** The same position in a log that begins there. */
     public FetchPosition withLogStartOffset(long logStart) {
         return new FetchPosition(leaderEpoch, offset, lastFetchedEpoch, logStart);
     }

@@ -4,20 +4,20 @@ import io.netty.buffer.ByteBuf;
 import io.rowlock.protocol.record.RecordBatch;
 
 /**
- * What is to be known of the batches that a leader sent, before a follower's log takes them.
+ * Describes the start of the validated batches in a leader's fetch response.
  *
- * @param baseOffset of the first batch
- * @param lastOffset of the first batch
- * @param firstEpoch leader epoch of the first batch
+ * @param baseOffset the base offset of the first batch
+ * @param lastOffset the last offset of the first batch
+ * @param firstEpoch the leader epoch of the first batch
  */
 public record FetchedBatches(long baseOffset, long lastOffset, int firstEpoch) {
 
     /**
-     * Checks that {@code records} are whole batches with right checksums, whose offsets and leader epochs do not go back. Takes a
-     * pass over the bytes, and any thread.
+     * Checks that {@code records} are whole batches with valid checksums, and that offsets and leader epochs do not
+     * decrease. Reads all bytes. Any thread.
      *
-     * @param leaderEpoch of who sent them: none can have a later one
-     * @throws IllegalArgumentException if they are anything else, saying what
+     * @param leaderEpoch the sender's epoch; no batch may have a later one
+     * @throws IllegalArgumentException if a batch is invalid
      */
     public static FetchedBatches validate(ByteBuf records, int leaderEpoch) {
         int begin = records.readerIndex();
@@ -27,12 +27,12 @@ public record FetchedBatches(long baseOffset, long lastOffset, int firstEpoch) {
         for (int at = begin; at < end; ) {
             RecordBatch batch = batchAt(records, at, end);
             if (batch.baseOffset() < nextOffset || batch.nextOffset() <= batch.baseOffset()) {
-                throw new IllegalArgumentException("a batch from offset " + batch.baseOffset() + " to "
-                        + batch.lastOffset() + " follows on offset " + nextOffset);
+                throw new IllegalArgumentException("the batch with offsets " + batch.baseOffset() + " to "
+                        + batch.lastOffset() + " is out of order, expected offsets from " + nextOffset);
             }
             if (batch.partitionLeaderEpoch() < epoch || batch.partitionLeaderEpoch() > leaderEpoch) {
                 throw new IllegalArgumentException("a batch of leader epoch " + batch.partitionLeaderEpoch()
-                        + " follows on epoch " + epoch + " under epoch " + leaderEpoch);
+                        + " is out of order, expected an epoch from " + epoch + " to " + leaderEpoch);
             }
             nextOffset = batch.nextOffset();
             epoch = batch.partitionLeaderEpoch();
@@ -44,18 +44,17 @@ public record FetchedBatches(long baseOffset, long lastOffset, int firstEpoch) {
 
     private static RecordBatch batchAt(ByteBuf records, int at, int end) {
         RecordBatch batch = new RecordBatch(records, at);
-        boolean headed = end - at >= RecordBatch.HEADER_BYTES;
-        // A length that is too large for its sum with the overhead comes out negative.
-        int size = headed ? batch.sizeInBytes() : 0;
+        boolean hasHeader = end - at >= RecordBatch.HEADER_BYTES;
+        // A huge length overflows to a negative size.
+        int size = hasHeader ? batch.sizeInBytes() : 0;
         if (size < RecordBatch.HEADER_BYTES || size > end - at) {
-            throw new IllegalArgumentException("there is no whole batch in the last " + (end - at) + " bytes");
+            throw new IllegalArgumentException("incomplete batch in the last " + (end - at) + " bytes");
         }
         if (batch.magic() != RecordBatch.MAGIC) {
-            throw new IllegalArgumentException("a batch has record format version " + batch.magic());
+            throw new IllegalArgumentException("unsupported record format version " + batch.magic());
         }
         if (!new RecordBatch(records.slice(at, size)).hasValidCrc()) {
-            throw new IllegalArgumentException(
-                    "the checksum is not that of the records from offset " + batch.baseOffset() + " on");
+            throw new IllegalArgumentException("invalid checksum in the batch at offset " + batch.baseOffset());
         }
         return batch;
     }

@@ -1,13 +1,14 @@
 package io.rowlock.broker.partition.fetch;
 
-/** What became of something that a leader sent. */
+/** The result of applying a leader's response to a follower's log. */
 public sealed interface FollowResult {
 
-    /** Go on from here. */
+    /** Fetching continues at {@code position}. */
     record Continue(FetchPosition position) implements FollowResult {}
 
     /**
-     * Do not go on: the replica follows another epoch by now, leads, or is offline or deleted. Nothing was changed.
+     * The replica no longer follows in this epoch: it has another epoch, is the leader, or is offline or deleted.
+     * Nothing was changed.
      */
     record NotFollowing() implements FollowResult {}
 }

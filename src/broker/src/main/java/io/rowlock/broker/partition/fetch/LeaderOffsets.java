@@ -1,4 +1,4 @@
 package io.rowlock.broker.partition.fetch;
 
-/** What a leader says of its log besides records: its high watermark, and where its log begins. */
+/** The leader's high watermark and log start offset, from a fetch response. */
 public record LeaderOffsets(long highWatermark, long logStartOffset) {}

@@ -1,4 +1,4 @@
-/** TODO */
+/** The values that a follower replica exchanges with its replica fetcher. */
 @NullMarked
 package io.rowlock.broker.partition.fetch;
 

@@ -93,7 +93,7 @@ public final class AlterPartitionManager implements IsrChangeSender {
     private void onFailure(List<Request> batch, @Nullable Throwable failure) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "In-sync replicas of {0} partitions could not be agreed on, which is tried again: {1}",
+                "Cannot change the ISR of {0} partitions: {1}. Retrying.",
                 batch.size(),
                 failure == null ? "no response" : failure.getMessage());
         batcher.retry(batch.stream().map(Request::afterLostResponse).toList(), scheduler);

@@ -1,10 +1,12 @@
 package io.rowlock.broker.partition.isr;
 
 /**
- * One fetch session of a follower, and when it last fetched there, whatever it asked for. A request names only the partitions in
- * which something changed; for all others of the session this says that the follower is there and has nothing new to tell: where
- * it has acknowledged the end of a log, it was in step at this time. So what did not change costs nothing. A partition that the
- * follower left out, or never named, is not of the session. Thread-safe.
+ * The leader's record of when a follower last fetched in one fetch session. Thread-safe.
+ *
+ * <p>An incremental request lists only the partitions that changed. For every other partition of the session it shows
+ * that the follower is alive at its last offset. If that offset is the log end offset, the follower was caught up at
+ * that time, so idle partitions cost nothing. A partition that the follower removed or never added is not in the
+ * session.
  */
 public final class FollowerSession {
 
@@ -13,11 +15,11 @@ public final class FollowerSession {
     private volatile long lastFetchNanos;
 
     /**
-     * Begins with a fetch.
+     * Starts a session with its first fetch.
      *
      * @param nodeId the follower
-     * @param brokerEpoch under which it fetches
-     * @param nowNanos monotonic
+     * @param brokerEpoch the follower's broker epoch
+     * @param nowNanos monotonic time
      */
     public FollowerSession(int nodeId, long brokerEpoch, long nowNanos) {
         this.nodeId = nodeId;
@@ -25,14 +27,14 @@ public final class FollowerSession {
         this.lastFetchNanos = nowNanos;
     }
 
-    /** Another request of the session arrived. */
+    /** Records another request of the session. */
     public void fetched(long nowNanos) {
         lastFetchNanos = nowNanos;
     }
 
-    /** Whether it is one of this follower under that registration. */
-    public boolean belongsTo(int follower, long registration) {
-        return nodeId == follower && brokerEpoch == registration;
+    /** Whether the session belongs to this follower and broker epoch. */
+    public boolean belongsTo(int follower, long followerBrokerEpoch) {
+        return nodeId == follower && brokerEpoch == followerBrokerEpoch;
     }
 
     public int nodeId() {

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a partition's followers have come, as their fetches under one leader epoch say: what they did under an earlier one
- * says nothing of their logs. Confined to the partition's owner.
+ * The leader's view of each follower's progress, from its fetches in one leader epoch. Fetches in earlier epochs prove
+ * nothing about its log. Confined to the partition's owner.
  */
 public final class FollowerStates {
 
@@ -19,7 +19,7 @@ public final class FollowerStates {
         private long caughtUpNanos;
         private long lastFetchNanos;
         private long leaderEndAtLastFetch = Long.MAX_VALUE;
-        /** Of which this partition is, if of any. */
+        /** The fetch session that contains this partition, if any. */
         private @Nullable FollowerSession session;
 
         private boolean backingOff;
@@ -28,12 +28,12 @@ public final class FollowerStates {
 
     private final long leaderSinceNanos;
     private final Map<Integer, Follower> followers = new HashMap<>();
-    /** How long a follower may be out of step, as of the last look at who is. */
+    /** The maximum lag time, as passed to the last call of {@link #lagging}. */
     private long lagNanosMax = Long.MAX_VALUE;
 
-    /** @param begunNanos when the leadership began: nobody has fallen behind it before */
-    public FollowerStates(long begunNanos) {
-        this.leaderSinceNanos = begunNanos;
+    /** @param leaderSinceNanos the start of the leader epoch, at which every follower counts as caught up */
+    public FollowerStates(long leaderSinceNanos) {
+        this.leaderSinceNanos = leaderSinceNanos;
     }
 
     private Follower of(int nodeId) {
@@ -46,12 +46,12 @@ public final class FollowerStates {
     }
 
     /**
-     * A follower asks for what begins at {@code offset}, and so has confirmed everything before.
+     * Records a fetch at {@code offset}, which confirms all earlier records.
      *
-     * @param end of the leader's log
-     * @return false if a process sent it that another has replaced since
+     * @param leaderEnd the leader's log end offset
+     * @return false if the fetch has an outdated broker epoch
      */
-    public boolean onFetch(FollowerSession session, long offset, long end, long nowNanos) {
+    public boolean onFetch(FollowerSession session, long offset, long leaderEnd, long nowNanos) {
         long brokerEpoch = session.brokerEpoch();
         Follower follower = of(session.nodeId());
         if (brokerEpoch < follower.brokerEpoch) {
@@ -60,29 +60,29 @@ public final class FollowerStates {
         if (brokerEpoch > follower.brokerEpoch) {
             follower.backingOff = false;
         }
-        if (offset >= end) {
+        if (offset >= leaderEnd) {
             follower.caughtUpNanos = nowNanos;
         } else if (offset >= follower.leaderEndAtLastFetch) {
             follower.caughtUpNanos = later(follower.caughtUpNanos, follower.lastFetchNanos);
         }
         follower.brokerEpoch = brokerEpoch;
         follower.session = session;
-        // Not the largest: who lost the end of its log says so.
+        // Not the maximum: a follower that lost the end of its log fetches at a lower offset.
         follower.fetchOffset = offset;
         follower.lastFetchNanos = nowNanos;
-        follower.leaderEndAtLastFetch = end;
+        follower.leaderEndAtLastFetch = leaderEnd;
         return true;
     }
 
-    /** The log of a follower that has fetched begins there; returns whether that is news. */
+    /** Records a follower's log start offset. Returns whether it changed. */
     public boolean updateLogStart(int nodeId, long logStart) {
         Follower follower = of(nodeId);
-        boolean news = follower.logStart != logStart;
+        boolean changed = follower.logStart != logStart;
         follower.logStart = logStart;
-        return news;
+        return changed;
     }
 
-    /** Where the logs begin of those of {@code nodes} that have fetched. */
+    /** The log start offsets of those {@code nodes} that have fetched. */
     public Map<Integer, Long> logStarts(List<Integer> nodes) {
         Map<Integer, Long> starts = new HashMap<>();
         for (int node : nodes) {
@@ -94,9 +94,9 @@ public final class FollowerStates {
         return starts;
     }
 
-    /** The earliest start of a log among {@code nodes}, of which {@code leader}'s begins at {@code own}; -1 if one has not fetched yet. */
-    public long lowWatermark(List<Integer> nodes, int leader, long own) {
-        long lowest = own;
+    /** The lowest log start offset among {@code nodes}, or -1 if a follower has not fetched yet. */
+    public long lowWatermark(List<Integer> nodes, int leader, long leaderLogStart) {
+        long lowest = leaderLogStart;
         for (int node : nodes) {
             if (node != leader) {
                 Follower follower = followers.get(node);
@@ -106,39 +106,42 @@ public final class FollowerStates {
         return lowest;
     }
 
-    /** The follower asks for nothing here any more in that session. */
-    public void onSessionLeft(FollowerSession session, long end) {
+    /** Records that the follower removed this partition from {@code session}. */
+    public void onSessionLeft(FollowerSession session, long leaderEnd) {
         Follower follower = followers.get(session.nodeId());
         if (follower != null && follower.session == session) {
-            follower.caughtUpNanos = lastCaughtUpNanos(follower, end);
+            follower.caughtUpNanos = lastCaughtUpNanos(follower, leaderEnd);
             follower.session = null;
         }
     }
 
-    /** Everything below is confirmed by the follower; -1 if it has not fetched yet. */
+    /** The offset up to which the follower has confirmed its log, or -1 if it has not fetched yet. */
     public long fetchOffset(int nodeId) {
         Follower follower = followers.get(nodeId);
         return follower == null ? -1 : follower.fetchOffset;
     }
 
-    /** The registration under which it fetched last, or -1. */
+    /** The broker epoch of the follower's last fetch, or -1. */
     public long brokerEpoch(int nodeId) {
         Follower follower = followers.get(nodeId);
         return follower == null ? -1 : follower.brokerEpoch;
     }
 
-    /** The leader's log no longer ends at {@code end}: who had all of it was in step as long as it went on fetching. */
-    public void onLeaderAppend(long end) {
+    /**
+     * Called when the log grows beyond {@code leaderEnd}. Followers at that offset were caught up until their session's
+     * last fetch.
+     */
+    public void onLeaderAppend(long leaderEnd) {
         followers.values().forEach(follower -> {
-            if (follower.fetchOffset == end) {
-                follower.caughtUpNanos = lastCaughtUpNanos(follower, end);
+            if (follower.fetchOffset == leaderEnd) {
+                follower.caughtUpNanos = lastCaughtUpNanos(follower, leaderEnd);
             }
         });
     }
 
-    private static long lastCaughtUpNanos(Follower follower, long end) {
+    private static long lastCaughtUpNanos(Follower follower, long leaderEnd) {
         FollowerSession session = follower.session;
-        return session != null && follower.fetchOffset >= end
+        return session != null && follower.fetchOffset >= leaderEnd
                 ? later(follower.caughtUpNanos, session.lastFetchNanos())
                 : follower.caughtUpNanos;
     }
@@ -147,31 +150,31 @@ public final class FollowerStates {
         return other - one > 0 ? other : one;
     }
 
-    private boolean lags(Follower follower, long end, long nowNanos) {
-        return nowNanos - lastCaughtUpNanos(follower, end) > lagNanosMax;
+    private boolean lags(Follower follower, long leaderEnd, long nowNanos) {
+        return nowNanos - lastCaughtUpNanos(follower, leaderEnd) > lagNanosMax;
     }
 
-    /** Those of {@code nodes} that were not in step for longer than {@code lagMax} nanoseconds. */
-    public List<Integer> lagging(List<Integer> nodes, int leader, long end, long nowNanos, long lagMax) {
+    /** The followers among {@code nodes} that have not been caught up for more than {@code lagMax} nanoseconds. */
+    public List<Integer> lagging(List<Integer> nodes, int leader, long leaderEnd, long nowNanos, long lagMax) {
         lagNanosMax = lagMax;
         List<Integer> lagging = new ArrayList<>();
         for (int node : nodes) {
-            if (node != leader && lags(of(node), end, nowNanos)) {
+            if (node != leader && lags(of(node), leaderEnd, nowNanos)) {
                 lagging.add(node);
             }
         }
         return lagging;
     }
 
-    /** Those of {@code nodes} that have confirmed everything below {@code offset}, are not out of step for too long, and do not rest. */
-    public List<Integer> caughtUpTo(long offset, List<Integer> nodes, int leader, long end, long nowNanos) {
+    /** The followers among {@code nodes} that have reached {@code offset}, are not lagging, and are not backing off. */
+    public List<Integer> caughtUpTo(long offset, List<Integer> nodes, int leader, long leaderEnd, long nowNanos) {
         List<Integer> found = new ArrayList<>();
         for (int node : nodes) {
             Follower follower = followers.get(node);
             if (node != leader
                     && follower != null
                     && follower.fetchOffset >= offset
-                    && !lags(follower, end, nowNanos)
+                    && !lags(follower, leaderEnd, nowNanos)
                     && !(follower.backingOff && nowNanos - follower.backoffUntilNanos < 0)) {
                 found.add(node);
             }
@@ -179,7 +182,9 @@ public final class FollowerStates {
         return found;
     }
 
-    /** The store would not have the node in sync: it is not proposed again before that time. */
+    /**
+     * Excludes a follower from {@link #caughtUpTo} until {@code untilNanos}, because the store rejected it for the ISR.
+     */
     public void backOff(int nodeId, long untilNanos) {
         Follower follower = of(nodeId);
         follower.backingOff = true;

@@ -8,17 +8,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of the in-sync replicas under one leader epoch: the set that the metadata store has confirmed, and the
- * change that it has asked for, which may be committed without the leader knowing it. Only the leader adds members while it
- * leads, so that no set can be committed that has a member outside of {@link #maximalIsr}. Knows neither clock nor store;
- * confined to the partition's owner.
+ * The leader's ISR during one leader epoch: the committed ISR, and a pending change that may be committed before the
+ * leader learns of it.
+ *
+ * <p>Only the leader adds members, so every ISR that can be committed is a subset of {@link #maximalIsr}. Uses neither
+ * a clock nor the store. Confined to the partition's owner.
  */
 public final class IsrState {
 
     /**
-     * What the leader wants the set to be.
+     * A proposed ISR.
      *
-     * @param partitionEpoch of the state it was decided on: in no other will the store commit it
+     * @param partitionEpoch the store commits the proposal only in this partition epoch
      */
     public record Proposal(int partitionEpoch, List<Integer> members) {
         public Proposal {
@@ -30,73 +31,74 @@ public final class IsrState {
     private List<Integer> committedIsr;
     private List<Integer> maximalIsr;
     private @Nullable Proposal pending;
-    /** A change that was refused may be committed all the same, by an earlier try. */
+    /** A rejected change may still be committed by an earlier attempt that got no response. */
     private boolean outcomeUnknown;
 
-    public IsrState(int partitionEpoch, List<Integer> confirmed) {
+    public IsrState(int partitionEpoch, List<Integer> committedIsr) {
         this.partitionEpoch = partitionEpoch;
-        this.committedIsr = List.copyOf(confirmed);
+        this.committedIsr = List.copyOf(committedIsr);
         this.maximalIsr = this.committedIsr;
     }
 
-    /** The members as the store last said. */
+    /** The ISR as last confirmed by the store. */
     public List<Integer> committedIsr() {
         return committedIsr;
     }
 
     /**
-     * All that may be members of the committed set now, or be so soon: the confirmed ones, those whose removal is not
-     * confirmed among them, and those whose addition is asked for, whatever became of the question.
+     * The committed ISR plus every replica whose addition may have been committed (KIP-497). A pending removal does not
+     * shrink it.
      */
     public List<Integer> maximalIsr() {
         return maximalIsr;
     }
 
-    /** The change whose outcome is not known, or null. While there is one, no other is asked for. */
+    /** The change whose result is not known yet, or null. At most one change is pending. */
     @Nullable
     Proposal pending() {
         return pending;
     }
 
     /**
-     * Decides on a change, whose outcome is open from now on; null if nothing would change, or one is open.
+     * Creates a pending change. Returns null if nothing would change, or if a change is already pending.
      *
-     * @param join to be added; of them those that are members already change nothing
-     * @param leave to be removed
+     * @param join the replicas to add; existing members are ignored
+     * @param leave the replicas to remove
      */
     public @Nullable Proposal propose(Collection<Integer> join, Collection<Integer> leave) {
         if (pending != null) {
             return null;
         }
-        List<Integer> wanted = new ArrayList<>(committedIsr);
-        wanted.removeAll(leave);
-        join.stream().filter(member -> !committedIsr.contains(member)).forEach(wanted::add);
-        // The same set once more ends what lingers: in a later partition epoch it cannot be committed.
-        if (wanted.equals(committedIsr) && maximalIsr.equals(committedIsr)) {
+        List<Integer> proposed = new ArrayList<>(committedIsr);
+        proposed.removeAll(leave);
+        join.stream().filter(member -> !committedIsr.contains(member)).forEach(proposed::add);
+        // After a lost response, proposing the same ISR raises the partition epoch, so that the lost change can no
+        // longer be committed.
+        if (proposed.equals(committedIsr) && maximalIsr.equals(committedIsr)) {
             return null;
         }
-        return pending(wanted);
+        return pending(proposed);
     }
 
-    /** Asks for the confirmed set once more; null if a change is open. */
+    /** Proposes the committed ISR again. Returns null if a change is pending. */
     public @Nullable Proposal proposeUnchanged() {
         return pending == null ? pending(committedIsr) : null;
     }
 
-    private Proposal pending(List<Integer> wanted) {
-        Proposal proposal = new Proposal(partitionEpoch, wanted);
+    private Proposal pending(List<Integer> proposed) {
+        Proposal proposal = new Proposal(partitionEpoch, proposed);
         pending = proposal;
         Set<Integer> all = new LinkedHashSet<>(maximalIsr);
-        all.addAll(wanted);
+        all.addAll(proposed);
         maximalIsr = List.copyOf(all);
         return proposal;
     }
 
     /**
-     * The store has this state, by its answer or by the metadata. What is not newer than what is known says nothing. A newer one
-     * settles what is open: either it is its outcome, or that can never be committed.
+     * Applies an ISR from a store response or from the metadata, if its partition epoch is newer. That also resolves a
+     * pending change: either this is its result, or it can never be committed.
      *
-     * @return whether it was news
+     * @return whether the partition epoch was newer
      */
     public boolean update(int newPartitionEpoch, List<Integer> members) {
         if (newPartitionEpoch <= partitionEpoch) {
@@ -111,18 +113,18 @@ public final class IsrState {
     }
 
     /**
-     * The store refused the open change, which was decided on that partition epoch.
+     * Records that the store rejected the change that was proposed in partition epoch {@code decidedOn}.
      *
-     * @param lostAnswers whether it was asked for the same before, and nobody knows what became of that: it may yet be
-     *     committed, and so its members linger
+     * @param responseLost whether an earlier attempt got no response. It may still be committed, so its members stay in
+     *     the maximal ISR
      */
-    public void onRejected(int decidedOn, boolean lostAnswers) {
+    public void onRejected(int decidedOn, boolean responseLost) {
         if (pending != null && pending.partitionEpoch() == decidedOn) {
             pending = null;
-            if (!lostAnswers && !outcomeUnknown) {
+            if (!responseLost && !outcomeUnknown) {
                 maximalIsr = committedIsr;
             }
-            outcomeUnknown |= lostAnswers;
+            outcomeUnknown |= responseLost;
         }
     }
 }

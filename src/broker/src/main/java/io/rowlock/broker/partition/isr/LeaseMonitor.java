@@ -7,8 +7,8 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Says whether the node's lease is held, and has its leaders look again soon after it is back if a replica was told that it is
- * not: a quiet partition hears of nothing else that would have it go on. Costs nothing as long as the lease is held. Thread-safe.
+ * Tests whether the node holds its lease, and wakes the leaders when a lost lease is back. An idle partition has no
+ * other event that would resume its waiting requests. Polls only after a test has failed. Thread-safe.
  */
 public final class LeaseMonitor implements LongPredicate {
 
@@ -22,9 +22,9 @@ public final class LeaseMonitor implements LongPredicate {
     private volatile boolean stopped;
 
     /**
-     * @param held whether the lease of the registration with that broker epoch is held at this moment
-     * @param brokerEpoch of the latest registration
-     * @param restored has all leaders look again
+     * @param held tests whether the lease of a broker epoch is held right now
+     * @param brokerEpoch supplies the node's current broker epoch
+     * @param restored wakes all leaders
      */
     public LeaseMonitor(LongPredicate held, LongSupplier brokerEpoch, Runnable restored, Scheduler scheduler) {
         this.held = held;
@@ -34,8 +34,8 @@ public final class LeaseMonitor implements LongPredicate {
     }
 
     @Override
-    public boolean test(long registration) {
-        if (held.test(registration)) {
+    public boolean test(long leaseEpoch) {
+        if (held.test(leaseEpoch)) {
             return true;
         }
         if (missed.compareAndSet(false, true)) {
@@ -58,7 +58,7 @@ public final class LeaseMonitor implements LongPredicate {
         });
     }
 
-    /** Looks no more. */
+    /** Stops polling. */
     public void stop() {
         stopped = true;
     }

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes from time to time up to where each log is on disk with its indexes, so that a start after a crash looks only at
- * what was written since. One round at a time.
+ * Periodically checkpoints each log's recovery point and high watermark, so that recovery after a crash scans only
+ * newer data. Runs one round at a time.
  */
 public final class Checkpointer {
 
@@ -34,7 +34,7 @@ public final class Checkpointer {
     private final Scheduler scheduler;
     private final Executor diskPool;
     private final Duration interval;
-    /** What was written. */
+    /** The checkpoints that were written last. */
     private final Map<PartitionKey, Checkpoint> written = new ConcurrentHashMap<>();
 
     private volatile boolean stopped;
@@ -67,11 +67,11 @@ public final class Checkpointer {
         }
         List<Partition> all = partitions.all().toList();
         written.keySet().retainAll(all.stream().map(Partition::key).collect(Collectors.toSet()));
-        Map<PartitionKey, Checkpoint> answers = new ConcurrentHashMap<>();
+        Map<PartitionKey, Checkpoint> checkpoints = new ConcurrentHashMap<>();
         AtomicInteger missing = new AtomicInteger(1);
-        Runnable answered = () -> {
+        Runnable onResult = () -> {
             if (missing.decrementAndGet() == 0) {
-                diskPool.execute(() -> finishRound(answers));
+                diskPool.execute(() -> finishRound(checkpoints));
             }
         };
         for (Partition partition : all) {
@@ -84,15 +84,18 @@ public final class Checkpointer {
             }
             if (log != null && needsCheckpointSync(partition, log)) {
                 missing.incrementAndGet();
-                requestCheckpoint(partition, answers, answered);
+                requestCheckpoint(partition, checkpoints, onResult);
             } else if (log != null && hasAdvanced(partition.key(), log.checkpoint(view.highWatermark()))) {
-                answers.put(partition.key(), log.checkpoint(view.highWatermark()));
+                checkpoints.put(partition.key(), log.checkpoint(view.highWatermark()));
             }
         }
-        answered.run();
+        onResult.run();
     }
 
-    /** Whether a sync should bring the recovery point to the end; where appends do not wait for syncs, segments do that. */
+    /**
+     * Whether to sync in order to advance the recovery point. If appends do not wait for syncs, it advances only when a
+     * segment rolls.
+     */
     private static boolean needsCheckpointSync(Partition partition, LogSnapshot log) {
         return partition.settings().flushPolicy().syncBeforeAck()
                 && log.checkpoint(0).recoveryPoint() < log.endOffset();
@@ -100,21 +103,21 @@ public final class Checkpointer {
 
     private boolean hasAdvanced(PartitionKey key, Checkpoint checkpoint) {
         Checkpoint last = written.get(key);
-        // After a cut, or in another log of this partition, offsets that were noted already are reached anew.
+        // After a truncation, or in a re-created log, offsets that were already checkpointed are written again.
         Checkpoint before = last == null || last.truncationCount() != checkpoint.truncationCount() ? NOTHING : last;
         return checkpoint.recoveryPoint() > before.recoveryPoint()
                 || checkpoint.highWatermark() > before.highWatermark();
     }
 
     private static void requestCheckpoint(
-            Partition partition, Map<PartitionKey, Checkpoint> answers, Runnable answered) {
-        Consumer<@Nullable Checkpoint> answer = checkpoint -> {
+            Partition partition, Map<PartitionKey, Checkpoint> checkpoints, Runnable onResult) {
+        Consumer<@Nullable Checkpoint> callback = checkpoint -> {
             if (checkpoint != null) {
-                answers.put(partition.key(), checkpoint);
+                checkpoints.put(partition.key(), checkpoint);
             }
-            answered.run();
+            onResult.run();
         };
-        partition.owner().execute(partition, () -> partition.maintenance().checkpoint(answer));
+        partition.owner().execute(partition, () -> partition.maintenance().checkpoint(callback));
     }
 
     private void finishRound(Map<PartitionKey, Checkpoint> checkpoints) {
@@ -132,7 +135,8 @@ public final class Checkpointer {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Cannot note how far the logs are on disk: {0}. Nothing is lost; a start after a crash takes longer.",
+                    "Cannot write the log checkpoints: {0}. No data is lost, but recovery after a crash takes"
+                            + " longer.",
                     e.getMessage());
         }
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Has the leaders on this node look for followers that were not in step for too long: one round over all partitions and one
- * task for each owner, twice in the time that a follower is given.
+ * Makes this node's leaders check for lagging followers, twice per {@code replica.lag.time.max.ms}. Each round submits
+ * one task per owner.
  */
 public final class IsrShrinkTask {
 
@@ -25,7 +25,7 @@ public final class IsrShrinkTask {
     private final Scheduler scheduler;
     private volatile boolean stopped;
 
-    /** @param lagMax {@code replica.lag.time.max.ms}: who was not in step for longer leaves the in-sync replicas */
+    /** @param lagMax supplies {@code replica.lag.time.max.ms} */
     public IsrShrinkTask(ReplicaManager partitions, Supplier<Duration> lagMax, Scheduler scheduler) {
         this.partitions = partitions;
         this.lagMax = lagMax;
@@ -49,7 +49,7 @@ public final class IsrShrinkTask {
         }
     }
 
-    /** Has every leader look at once, also at what it could not confirm before. */
+    /** Runs a check now. Leaders also complete the requests that waited for the lease. */
     public void checkNow() {
         Duration lag = lagMax.get();
         Map<PartitionOwner, List<Partition>> byOwner = new LinkedHashMap<>();

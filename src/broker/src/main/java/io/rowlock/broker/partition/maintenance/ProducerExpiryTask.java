@@ -4,7 +4,7 @@ import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 
-/** Has every partition forget, from time to time, the idempotent producers that it has not heard of for too long. */
+/** Periodically removes expired idempotent producers from the producer state of every partition. */
 public final class ProducerExpiryTask {
 
     private static final Duration INTERVAL = Duration.ofMinutes(10);

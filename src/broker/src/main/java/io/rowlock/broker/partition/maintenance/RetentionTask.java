@@ -22,12 +22,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Looks from time to time for segments that are not kept any longer. What goes is decided on a pool thread from what the
- * partitions publish; an owner hears only of what has to go, so that partitions at rest cost it nothing. One round at a time.
+ * Periodically deletes the segments that are past retention. The check runs on a pool thread and reads the published
+ * views, so a partition with nothing to delete costs its owner nothing. Runs one round at a time.
  */
 public final class RetentionTask {
 
-    /** Looked at in one task of the pool, whose threads others want too. */
+    /** Limits the length of one task, because the pool is shared. */
     static final int PARTITIONS_PER_TASK = 500;
 
     private static final System.Logger LOG = System.getLogger(RetentionTask.class.getName());
@@ -62,7 +62,7 @@ public final class RetentionTask {
         this.interval = interval;
     }
 
-    /** Begins the first round after {@code delay}. */
+    /** Starts the first round after {@code delay}. */
     public void start(Duration delay) {
         scheduler.schedule(delay, this::runRound);
     }
@@ -111,10 +111,11 @@ public final class RetentionTask {
             RetentionConfig retention = partition.settings().log().retention();
             ExpiryCheck expiry = new ExpiryCheck(validatedSince);
             try {
-                long firstKept = log.firstRetainedOffset(retention, view.highWatermark(), clock.wallMillis(), expiry);
+                long firstRetained =
+                        log.firstRetainedOffset(retention, view.highWatermark(), clock.wallMillis(), expiry);
                 incomplete |= expiry.isIncomplete();
-                if (firstKept != log.firstSegmentOffset()) {
-                    changes.add(starts.dropSegmentsBefore(partition, log, firstKept)
+                if (firstRetained != log.firstSegmentOffset()) {
+                    changes.add(starts.dropSegmentsBefore(partition, log, firstRetained)
                             .toCompletableFuture()
                             .exceptionally(failure -> {
                                 logFailure(partition, failure);
@@ -139,7 +140,7 @@ public final class RetentionTask {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         LOG.log(
                 System.Logger.Level.ERROR,
-                "Cannot delete old records of partition {0}: {1}. The next round tries again.",
+                "Cannot delete old records of partition {0}: {1}. Retrying at the next retention check.",
                 partition.key(),
                 cause == null ? failure : cause.getMessage());
     }

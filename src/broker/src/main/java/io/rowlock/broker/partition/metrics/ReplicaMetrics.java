@@ -5,7 +5,7 @@ import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.MetricSink;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What all replicas of a node count together. Any thread. */
+/** The timers and counters that all replicas of a node share. Thread-safe. */
 public final class ReplicaMetrics {
 
     private final LatencyHistogram syncs = new LatencyHistogram();
@@ -18,32 +18,32 @@ public final class ReplicaMetrics {
     private final LongAdder replicatedIn = new LongAdder();
     private final LongAdder replicatedOut = new LongAdder();
 
-    /** A sync of a log, from its beginning to its end on the owner. */
+    /** The duration of a log sync, until the owner has processed its result. */
     public void recordSync(long tookNanos) {
         syncs.add(tookNanos);
     }
 
-    /** An append waited for the owner. */
+    /** The time that an append waited for the owner. */
     public void recordQueueTime(long tookNanos) {
         queue.add(tookNanos);
     }
 
-    /** An append was checked and written. */
+    /** The time to stage and write an append. */
     public void recordWriteTime(long tookNanos) {
         owner.add(tookNanos);
     }
 
-    /** A written append was confirmed by this replica. */
+    /** The time from the write until the leader confirmed the append. */
     public void recordLocalConfirmTime(long tookNanos) {
         disk.add(tookNanos);
     }
 
-    /** What this replica had confirmed was confirmed by all that must. */
+    /** The time from the leader's confirmation until the acknowledgement. */
     public void recordReplicationTime(long tookNanos) {
         replicas.add(tookNanos);
     }
 
-    /** So many are in sync with a leader here where there were so many before. */
+    /** Counts a change of a leader's ISR size. */
     public void recordIsrChange(int before, int now) {
         if (now > before) {
             isrExpands.add(now - before);
@@ -52,12 +52,12 @@ public final class ReplicaMetrics {
         }
     }
 
-    /** Records that a leader sent were taken. */
+    /** Counts the bytes that were appended from a leader. */
     public void recordBytesIn(int bytes) {
         replicatedIn.add(bytes);
     }
 
-    /** Records go to a follower. */
+    /** Counts the bytes that were sent to a follower. */
     public void recordBytesOut(int bytes) {
         replicatedOut.add(bytes);
     }

@@ -2,7 +2,9 @@ package io.rowlock.broker.partition.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What went in and out of a topic's partitions on this node, replication apart. Any thread; takes no lock and allocates nothing. */
+/**
+ * The client traffic counters of one topic on this node, without replication. Thread-safe; does not lock or allocate.
+ */
 public final class TopicTraffic {
 
     private final String topic;
@@ -23,16 +25,16 @@ public final class TopicTraffic {
         bytesIn.add(bytes);
     }
 
-    /** So many bytes of records go to a consumer. */
+    /** Counts the bytes that were sent to a consumer. */
     public void recordOut(int bytes) {
         bytesOut.add(bytes);
     }
 
-    /** Takes over what another topic had, which is no more. */
-    void add(TopicTraffic ended) {
-        recordsIn.add(ended.recordsIn.sum());
-        bytesIn.add(ended.bytesIn.sum());
-        bytesOut.add(ended.bytesOut.sum());
+    /** Adds the counts of another topic. */
+    void add(TopicTraffic other) {
+        recordsIn.add(other.recordsIn.sum());
+        bytesIn.add(other.bytesIn.sum());
+        bytesOut.add(other.bytesOut.sum());
     }
 
     long recordsIn() {

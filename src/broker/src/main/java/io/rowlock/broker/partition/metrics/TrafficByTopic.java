@@ -9,28 +9,30 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The traffic of every topic, told by topic as far as whoever stores it can bear: the first ones that are used have series of
- * their own for as long as they exist, all others have one together, which goes on when one of them is deleted. Thread-safe.
+ * Reports traffic per topic, with a bounded number of metric series. Thread-safe.
+ *
+ * <p>The first topics that are used keep their own series until they are deleted. All others share one series, whose
+ * counters do not decrease when one of them is deleted.
  */
 public final class TrafficByTopic {
 
     static final int OWN_SERIES_MAX = 200;
-    /** No topic can have that name. */
+    /** Not a valid topic name. */
     static final String OTHERS = "(others)";
 
     private final Map<UUID, TopicTraffic> topics = new ConcurrentHashMap<>();
-    /** Which of {@link #topics} have a series of their own, and which will never have one. Guarded by this. */
+    /** The topics that have their own series, and those that will never have one. Guarded by this. */
     private final Set<UUID> own = new HashSet<>();
 
     private final Set<UUID> aggregated = new HashSet<>();
-    /** Of those that were told together and are no more. */
+    /** The traffic of deleted topics that had no series of their own. */
     private final TopicTraffic deleted = new TopicTraffic(OTHERS);
 
     public TopicTraffic of(UUID topicId, String name) {
         return topics.computeIfAbsent(topicId, id -> new TopicTraffic(name));
     }
 
-    /** The topic is no more. */
+    /** Removes a deleted topic. */
     public synchronized void remove(UUID topicId) {
         TopicTraffic last = topics.remove(topicId);
         if (last != null && !own.remove(topicId)) {
@@ -39,7 +41,7 @@ public final class TrafficByTopic {
         }
     }
 
-    /** @param logBytes what each topic takes on the disk */
+    /** @param logBytes the log sizes by topic id */
     public synchronized void read(MetricSink sink, Map<UUID, Long> logBytes) {
         TopicTraffic others = new TopicTraffic(OTHERS);
         others.add(deleted);

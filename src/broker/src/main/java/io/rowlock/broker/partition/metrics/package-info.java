@@ -1,4 +1,4 @@
-/** TODO */
+/** The counters and timers of replicas and topics. */
 @NullMarked
 package io.rowlock.broker.partition.metrics;
 

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the directory of this node holds, and what room there is. Any thread; what waits for the disk says so. */
+/**
+ * Describes this node's log directory and its replicas, for DescribeLogDirs. Thread-safe; methods that block say so.
+ */
 public final class DirectoryContents {
 
     private static final System.Logger LOG = System.getLogger(DirectoryContents.class.getName());
@@ -18,9 +20,9 @@ public final class DirectoryContents {
     /**
      * A replica on this node.
      *
-     * @param bytes of its records on disk; 0 if the disk does not tell
-     * @param lag how many offsets it ends below the partition's high watermark, as the leader said last; -1 where its log is not
-     *     open, because it is being recovered, or offline
+     * @param bytes the size of its log, or 0 if it cannot be read
+     * @param lag the number of offsets by which it ends below the leader's high watermark, or -1 if the log is
+     *     recovering or offline
      */
     public record Replica(PartitionKey key, long bytes, long lag) {}
 
@@ -44,21 +46,21 @@ public final class DirectoryContents {
         return directory.ignoresCase();
     }
 
-    /** Of the file system. Waits for the disk. */
+    /** The size of the file system. Blocks on the disk. */
     public long totalBytes() throws IOException {
         return directory.disk().totalBytes(directory.root());
     }
 
-    /** What can still be written to the file system. Waits for the disk. */
+    /** The usable space of the file system. Blocks on the disk. */
     public long usableBytes() throws IOException {
         return directory.disk().usableBytes(directory.root());
     }
 
-    /** Of the replicas that this node has those that are asked for. Waits for the disk where a log is not open. */
-    public List<Replica> replicas(Predicate<PartitionKey> asked) {
+    /** The requested replicas that this node has. Blocks on the disk for logs that are not open. */
+    public List<Replica> replicas(Predicate<PartitionKey> requested) {
         return partitions
                 .all()
-                .filter(partition -> !partition.view().status().isTerminal() && asked.test(partition.key()))
+                .filter(partition -> !partition.view().status().isTerminal() && requested.test(partition.key()))
                 .map(this::replica)
                 .toList();
     }
@@ -73,8 +75,8 @@ public final class DirectoryContents {
         try {
             bytes = directory.bytesOnDisk(new TopicPartition(key.topic(), key.index()));
         } catch (IOException e) {
-            // Why it is offline was told when it went; a file may also just have gone.
-            LOG.log(System.Logger.Level.DEBUG, "Cannot tell the size of " + key, e);
+            // The reason for being offline is already logged. A file may also have been deleted just now.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read the size of " + key, e);
         }
         return new Replica(key, bytes, UNKNOWN_LAG);
     }

@@ -12,9 +12,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the store from time to time how far the partitions that this node leads have come, where that changed, so that
- * whoever looks there can see how far consumers lag behind. One round at a time. While the store is away, which others tell
- * of, each round tries anew.
+ * Periodically stores the log start offsets and high watermarks of the partitions that this node leads, so that SQL
+ * views can show consumer lag. Sends only changes, one round at a time. While the store is unreachable, each round
+ * tries again.
  */
 public final class ProgressReporter {
 
@@ -28,9 +28,7 @@ public final class ProgressReporter {
 
     public ProgressReporter(ReplicaManager partitions, MetadataStore store, Clock clock, Scheduler scheduler) {
         this.changes = new ChangeReporter<>(
-                partitions,
-                store::reportProgress,
-                new OutageLogger(clock, LOG, "Reporting how far partitions have come"));
+                partitions, store::reportProgress, new OutageLogger(clock, LOG, "Reporting partition offsets"));
         this.scheduler = scheduler;
     }
 
@@ -56,7 +54,7 @@ public final class ProgressReporter {
         });
     }
 
-    /** Null where another node, or nobody, leads. */
+    /** Null unless this replica is the leader. */
     private static @Nullable PartitionProgress progress(Partition partition) {
         PartitionView view = partition.view();
         if (view.status() != PartitionView.Status.LEADING) {

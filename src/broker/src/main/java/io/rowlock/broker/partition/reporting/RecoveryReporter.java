@@ -24,15 +24,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what this node has, after the metadata store was put back to an older state: see {@link RecoveryStore}. Asks the store only
- * where there is a partition that nobody leads and nobody is in sync of. Remembers nothing of what it said, since the store may
- * lose that. One round at a time.
+ * Reports this node's logs after the metadata store was restored to an older state, see {@link RecoveryStore}.
+ *
+ * <p>Queries the store only if a partition has no leader and an empty ISR. Does not remember its reports, because the
+ * store may lose them. Runs one round at a time.
  */
 public final class RecoveryReporter {
 
-    /** Between two rounds while partitions wait for other replicas, or for an operator. */
+    /** The delay between rounds while partitions wait for other replicas or for an operator. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
-    /** As many of these pass in the end between two rounds of a node that has said everything, since a round looks at all partitions. */
+    /** A node with nothing left to report backs off to this many intervals, because a round visits all partitions. */
     static final int INTERVALS_MAX = 10;
 
     private static final long NOT_REPORTED = -1;
@@ -46,22 +47,22 @@ public final class RecoveryReporter {
     private final Scheduler scheduler;
     private final OutageLogger outage;
     private final AtomicBoolean busy = new AtomicBoolean();
-    /** Touched by the round under way. */
+    /** Confined to the running round. */
     private boolean waiting;
-    /** How many rounds in a row had nothing to say; touched by the round under way. */
+    /** The number of consecutive rounds with nothing to report. Confined to the running round. */
     private int idleRounds;
-    /** The registration of the last round: what was said under another one is void, and has to be said anew soon. */
+    /** The broker epoch of the last round. Reports of another epoch are void, and must be repeated soon. */
     private volatile long reportedBrokerEpoch = NOT_REPORTED;
-    /** Until the next round. */
+    /** The number of intervals until the next round. */
     private final AtomicInteger intervalsLeft = new AtomicInteger();
-    /** Another image came during the round under way. */
+    /** A metadata change arrived during the running round. */
     private volatile boolean rerunRequested;
-    /** A round will begin by itself. */
+    /** A timer for the next round is set. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     private volatile boolean stopped;
 
-    /** @param brokerEpoch of the node's latest registration; any thread asks */
+    /** @param brokerEpoch supplies the node's current broker epoch, on any thread */
     public RecoveryReporter(
             int nodeId,
             LongSupplier brokerEpoch,
@@ -74,10 +75,10 @@ public final class RecoveryReporter {
         this.partitions = partitions;
         this.store = store;
         this.scheduler = scheduler;
-        this.outage = new OutageLogger(clock, LOG, "Finding leaders after PostgreSQL was put back");
+        this.outage = new OutageLogger(clock, LOG, "Electing leaders after a restore of PostgreSQL");
     }
 
-    /** Follows the metadata, after the partitions do. */
+    /** Applies a metadata change. Call it after {@link ReplicaManager#apply}. */
     public void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
         if (delta.topics().stream().anyMatch(RecoveryReporter::mayRecover)) {
             rerunRequested = true;
@@ -85,7 +86,7 @@ public final class RecoveryReporter {
         }
     }
 
-    /** Wherever its replicas are: this node may have one of which the store knows no more. */
+    /** Ignores the assignment, because this node may hold a replica that the restored store does not know. */
     private static boolean mayRecover(TopicInfo topic) {
         return topic.partitions().stream()
                 .anyMatch(p -> p.leader() == PartitionInfo.NO_LEADER
@@ -101,12 +102,12 @@ public final class RecoveryReporter {
             return;
         }
         rerunRequested = false;
-        long registration = brokerEpoch.getAsLong();
+        long currentBrokerEpoch = brokerEpoch.getAsLong();
         partitions
                 .settled()
-                .thenCompose(settled -> store.recoveryAssignment(nodeId, registration))
-                .thenCompose(recovering -> reportDirectories(recovering, registration)
-                        .thenCompose(told -> reportReplicas(recovering, registration)))
+                .thenCompose(settled -> store.recoveryAssignment(nodeId, currentBrokerEpoch))
+                .thenCompose(recovering -> reportDirectories(recovering, currentBrokerEpoch)
+                        .thenCompose(done -> reportReplicas(recovering, currentBrokerEpoch)))
                 .whenComplete((left, failure) -> {
                     if (failure != null) {
                         outage.failed(failure);
@@ -137,14 +138,16 @@ public final class RecoveryReporter {
         runRound();
     }
 
-    private CompletionStage<@Nullable Void> reportDirectories(RecoveryAssignment recovering, long registration) {
+    private CompletionStage<@Nullable Void> reportDirectories(RecoveryAssignment recovering, long currentBrokerEpoch) {
         return recovering.needsDirectoryReport()
-                ? partitions.directories().thenCompose(has -> store.reportDirectories(nodeId, registration, has))
+                ? partitions
+                        .directories()
+                        .thenCompose(directories -> store.reportDirectories(nodeId, currentBrokerEpoch, directories))
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** Completes with whether partitions were left to recover. */
-    private CompletionStage<Boolean> reportReplicas(RecoveryAssignment recovering, long registration) {
+    /** Completes with true if partitions still need recovery. */
+    private CompletionStage<Boolean> reportReplicas(RecoveryAssignment recovering, long currentBrokerEpoch) {
         if (recovering.replicas().isEmpty()) {
             logWaiting(0);
         }
@@ -152,29 +155,32 @@ public final class RecoveryReporter {
             idleRounds = 0;
             return CompletableFuture.completedFuture(false);
         }
-        List<CompletableFuture<@Nullable ReplicaReport>> asked = new ArrayList<>();
+        List<CompletableFuture<@Nullable ReplicaReport>> futures = new ArrayList<>();
         recovering.replicas().forEach((id, epoch) -> {
             Partition replica = partitions.find(id.topicId(), "", id.index()).partition();
             if (replica != null && !recovering.reported().contains(id)) {
-                asked.add(replica.followerLog().recoveryReport(epoch).toCompletableFuture());
+                futures.add(replica.followerLog().recoveryReport(epoch).toCompletableFuture());
             }
         });
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenCompose(all -> {
-            List<ReplicaReport> reports = asked.stream()
-                    .map(CompletableFuture::join)
-                    .filter(Objects::nonNull)
-                    .map(Objects::requireNonNull)
-                    .toList();
-            idleRounds = reports.isEmpty() ? idleRounds + 1 : 0;
-            reportedBrokerEpoch = registration;
-            // Without any news as well: an operator may have said to go on without another node.
-            return store.reportLogEnds(nodeId, registration, reports).thenApply(done -> {
-                if (reports.isEmpty()) {
-                    logWaiting(recovering.replicas().size());
-                }
-                return true;
-            });
-        });
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+                .thenCompose(all -> {
+                    List<ReplicaReport> reports = futures.stream()
+                            .map(CompletableFuture::join)
+                            .filter(Objects::nonNull)
+                            .map(Objects::requireNonNull)
+                            .toList();
+                    idleRounds = reports.isEmpty() ? idleRounds + 1 : 0;
+                    reportedBrokerEpoch = currentBrokerEpoch;
+                    // An empty report is sent too, because an operator may have decided to continue without another
+                    // node.
+                    return store.reportLogEnds(nodeId, currentBrokerEpoch, reports)
+                            .thenApply(done -> {
+                                if (reports.isEmpty()) {
+                                    logWaiting(recovering.replicas().size());
+                                }
+                                return true;
+                            });
+                });
     }
 
     private void logWaiting(int count) {
@@ -186,10 +192,11 @@ public final class RecoveryReporter {
                 waiting ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
                 waiting
                         ? count
-                                + " partitions of this node have no leader, because PostgreSQL is older than before"
-                                + " and not all nodes have said what they have of them. rowlock.v_recovering names the"
-                                + " nodes that are missing: start them, or give up what only they have with SELECT"
-                                + " rowlock.go_on_without(<node id>)."
-                        : "All partitions of this node that lost their leaders when PostgreSQL was put back have one again.");
+                                + " partitions of this node have no leader, because PostgreSQL was restored to an older "
+                                + "state and some nodes have not reported their logs. rowlock.v_recovering lists these "
+                                + "nodes. Start them, or abandon the records that only they have with SELECT "
+                                + "rowlock.go_on_without(<node id>)."
+                        : "All partitions of this node that lost their leader in the restore of PostgreSQL have a "
+                                + "leader again.");
     }
 }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the store which replicas on this node cannot be served, or can be again, with one report under way: what comes meanwhile
- * goes with the next. What got no answer is said again. Thread-safe, never blocks.
+ * Reports to the metadata store, in batches, which replicas on this node are offline or online again. Retries until a
+ * report is accepted. Thread-safe, never blocks.
  */
 public final class ReplicaConditionReporter implements ReplicaConditionListener {
 
@@ -33,14 +33,14 @@ public final class ReplicaConditionReporter implements ReplicaConditionListener 
     private final OutageLogger outage;
     private final Batcher<Report> batcher = new Batcher<>(REPORTED_MAX, Report::partition, Runnable::run, this::send);
 
-    /** @param brokerEpoch of the node's present registration */
+    /** @param brokerEpoch supplies the node's current broker epoch */
     public ReplicaConditionReporter(
             int nodeId, LongSupplier brokerEpoch, LeadershipStore store, Clock clock, Scheduler scheduler) {
         this.nodeId = nodeId;
         this.brokerEpoch = brokerEpoch;
         this.store = store;
         this.scheduler = scheduler;
-        this.outage = new OutageLogger(clock, LOG, "Telling the cluster which replicas are offline");
+        this.outage = new OutageLogger(clock, LOG, "Reporting offline replicas");
     }
 
     @Override

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the store what the partitions that this node leads hold and keep, where that changed and there is anything. One report
- * at a time. What a store that is away misses, the next report tells.
+ * Stores the size, oldest segment and retention settings of the partitions that this node leads. Sends only changes,
+ * and skips partitions that were always empty. Callers run one report at a time.
  */
 public final class RetentionReporter {
 
@@ -25,7 +25,7 @@ public final class RetentionReporter {
 
     public RetentionReporter(ReplicaManager partitions, MetadataStore store, Clock clock) {
         this.changes = new ChangeReporter<>(
-                partitions, store::reportRetention, new OutageLogger(clock, LOG, "Reporting what partitions keep"));
+                partitions, store::reportRetention, new OutageLogger(clock, LOG, "Reporting log sizes and retention"));
     }
 
     /** Sends the reports that changed. Completes normally even if the store fails. May block on the disk. */
@@ -33,7 +33,7 @@ public final class RetentionReporter {
         return changes.report(RetentionReporter::reportOf, report -> report.bytes() > 0);
     }
 
-    /** Null where another node, or nobody, leads, and where the disk does not tell. */
+    /** Null unless this replica is the leader and its oldest segment can be read. */
     private static @Nullable RetentionReport reportOf(Partition partition) {
         PartitionView view = partition.view();
         if (view.status() != PartitionView.Status.LEADING) {
@@ -56,8 +56,8 @@ public final class RetentionReporter {
                     retention.millis(),
                     retention.bytes());
         } catch (IOException e) {
-            // The segment left meanwhile, or cannot be read, which the look for what to delete has told.
-            LOG.log(System.Logger.Level.DEBUG, "No report of " + partition, e);
+            // The segment was deleted meanwhile, or it is unreadable, which the retention check has logged.
+            LOG.log(System.Logger.Level.DEBUG, "Skipping the retention report of " + partition, e);
             return null;
         }
     }

@@ -1,4 +1,4 @@
-/** TODO */
+/** Reports on this node's replicas, for the metadata store and for DescribeLogDirs. */
 @NullMarked
 package io.rowlock.broker.partition.reporting;
 

@@ -10,32 +10,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a partition's log is being compacted, and what that does to the log. Whoever closes the log waits until it is not: the
- * files belong to the compaction as long. Confined to the partition's owner but for {@link #isStopping}.
+ * Tracks the running compaction of one partition's log. Closing or truncating the log waits for it, because it uses the
+ * log's files. Confined to the partition's owner, except for {@link #isStopping}.
  */
 public final class CompactionState {
 
     private final List<Runnable> whenFinished = new ArrayList<>();
     private @Nullable PartitionLog log;
-    /** What the one under way was told when it began. */
+    /** The value with which the running compaction began. */
     private boolean mayDropTombstones;
 
     private volatile boolean stopping;
-    /** How many wait for it to be over, or work beside none. */
+    /** The number of tasks that wait for the compaction to end, or run while it is paused. */
     private volatile int pauses;
 
     /**
-     * Begins with {@code open}; null if it must not. {@link #end} must follow.
+     * Starts a compaction of {@code open}, after which {@link #end} must be called. Returns null if none may start.
      *
-     * @param marksMayGo see {@link PartitionLog#captureCompaction}
+     * @param mayDropTombstones see {@link PartitionLog#captureCompaction}
      */
-    public @Nullable CompactionInput begin(PartitionLog open, boolean marksMayGo) throws LogFailedException {
+    public @Nullable CompactionInput begin(PartitionLog open, boolean mayDropTombstones) throws LogFailedException {
         if (log != null || isStopping()) {
             return null;
         }
-        CompactionInput input = open.captureCompaction(marksMayGo);
+        CompactionInput input = open.captureCompaction(mayDropTombstones);
         log = open;
-        this.mayDropTombstones = marksMayGo;
+        this.mayDropTombstones = mayDropTombstones;
         return input;
     }
 
@@ -44,7 +44,7 @@ public final class CompactionState {
         return stopping || pauses > 0;
     }
 
-    /** Runs {@code task} when none is under way, and has none begin until {@link #resume}, which must follow. */
+    /** Runs {@code task} when no compaction is running. None starts until {@link #resume}, which must be called. */
     // Only the owner writes it.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     public void pauseThen(Runnable task) {
@@ -57,7 +57,7 @@ public final class CompactionState {
         pauses--;
     }
 
-    /** Has no compaction begin any more, and runs {@code task} when none is under way. */
+    /** Prevents further compactions, and runs {@code task} when none is running. */
     public void stopThen(Runnable task) {
         stopping = true;
         runWhenFinished(task);
@@ -72,14 +72,15 @@ public final class CompactionState {
     }
 
     /**
-     * See {@link PartitionLog#beginReplacement}. Refuses also what may lack marks that must stay by now, since a compaction can take
-     * hours: a later one keeps them.
+     * See {@link PartitionLog#beginReplacement}. Also returns false if the replacement may lack tombstones or markers
+     * that must now be retained, since a compaction can take hours. A later compaction retains them.
      *
-     * @param marksMayStillGo as for {@link #begin}, at this moment
+     * @param mayStillDropTombstones the current value of the argument of {@link #begin}
      */
-    public boolean beginReplacement(SegmentReplacement replacement, boolean marksMayStillGo) throws LogFailedException {
+    public boolean beginReplacement(SegmentReplacement replacement, boolean mayStillDropTombstones)
+            throws LogFailedException {
         return !isStopping()
-                && (marksMayStillGo || !mayDropTombstones)
+                && (mayStillDropTombstones || !mayDropTombstones)
                 && current().beginReplacement(replacement);
     }
 
@@ -88,7 +89,7 @@ public final class CompactionState {
         current().publishReplacement(replacement);
     }
 
-    /** See {@link PartitionLog#endReplacement}; returns the files that can go. */
+    /** See {@link PartitionLog#endReplacement}. Returns the segments to delete. */
     public @Nullable SegmentDeletion endReplacement() throws LogFailedException {
         current().endReplacement();
         return current().takeDeletion();
@@ -97,12 +98,12 @@ public final class CompactionState {
     private PartitionLog current() {
         PartitionLog current = log;
         if (current == null) {
-            throw new IllegalStateException("no compaction is under way");
+            throw new IllegalStateException("no compaction is running");
         }
         return current;
     }
 
-    /** The compaction is over and touches nothing any more. */
+    /** Called when the compaction has ended and no longer uses the log. */
     public void end() {
         log = null;
         List<Runnable> waiting = List.copyOf(whenFinished);

@@ -14,25 +14,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a part of the disk free of records, for everything else that must go on being written: indexes, checkpoints, what
- * compaction makes before it deletes, and a PostgreSQL below the same directory. A look at the disk says how much may be
- * appended until the next one; appends count against that without asking the system. Thread-safe.
+ * Stops appends before the disk is full. The reserve stays free for indexes, checkpoints, compaction output, and a
+ * PostgreSQL in the same directory.
+ *
+ * <p>A periodic check of the free space sets a budget. Appends count against it without a system call. Thread-safe.
  */
 public final class DiskReserve {
 
     static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-    /** After so many looks with no append between them, and plenty of room, they come only once in {@link #IDLE_INTERVAL}. */
+    /** After this many checks with no append and plenty of space, checks slow down to {@link #IDLE_INTERVAL}. */
     static final int CHECKS_UNTIL_IDLE = 20;
 
     static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
 
-    /** Above the reserve: more than others who write to the disk are likely to take between two looks at rest. */
+    /** Space above the reserve that other processes are unlikely to fill between two idle checks. */
     static final long PLENTY_BYTES = 4L << 30;
 
     private static final System.Logger LOG = System.getLogger(DiskReserve.class.getName());
 
-    /** Produce comes back only when there is this much more than the reserve, so that it does not come and go. */
+    /** Produce resumes only with a margin above the reserve, so that it does not flap. */
     private static final int MARGIN_DIVISOR = 10;
 
     private static final long MARGIN_MIN_BYTES = 1 << 20;
@@ -46,7 +47,7 @@ public final class DiskReserve {
     private final Scheduler scheduler;
     private final Executor watcher;
 
-    /** All that was admitted so far, and of that what was written or given up: a look at the disk sees it. */
+    /** The bytes reserved so far, and the part that was written or abandoned, which a disk check already reflects. */
     private final AtomicLong totalReservedBytes = new AtomicLong();
 
     private final AtomicLong totalReleasedBytes = new AtomicLong();
@@ -54,7 +55,7 @@ public final class DiskReserve {
     private final AtomicBoolean checkRequested = new AtomicBoolean();
     private final AtomicLong diskFullLoggedNanos;
 
-    /** Up to where {@link #totalReservedBytes} may grow, and from where on it is time to look again. */
+    /** The limit for {@link #totalReservedBytes}, and the value at which the disk is checked early. */
     private volatile long limit;
 
     private volatile long recheckThreshold;
@@ -67,9 +68,9 @@ public final class DiskReserve {
     private boolean checkFailing;
 
     /**
-     * @param directory whose file system is watched
-     * @param reserveBytes what appends leave free
-     * @param watcher looks at the disk, which may block; a thread that nothing else holds up
+     * @param directory its file system is watched
+     * @param reserveBytes the space that appends leave free
+     * @param watcher runs the checks, which may block; a thread that no other work delays
      */
     public DiskReserve(
             Disk disk, Path directory, long reserveBytes, Clock clock, Scheduler scheduler, Executor watcher) {
@@ -82,34 +83,34 @@ public final class DiskReserve {
         this.diskFullLoggedNanos = new AtomicLong(clock.monotonicNanos() - DISK_FULL_LOG_INTERVAL.toNanos());
     }
 
-    /** Looks at once, which may block, and from now on from time to time. */
+    /** Checks the disk now, which may block, and then periodically. */
     public void start() {
         check();
         scheduleCheck();
     }
 
-    /** Looks no more. */
+    /** Stops the checks. */
     public void stop() {
         stopped = true;
     }
 
-    /** What to tell a client that wants more of the disk while there is less than the reserve; null while there is not. */
+    /** The error message for a request that needs disk space while the disk is low on space, otherwise null. */
     public @Nullable String lowSpaceMessage() {
         return lowOnSpace ? rejectionMessage : null;
     }
 
-    /** Tells what the last look at the disk saw. Any thread. */
+    /** Reports the result of the last disk check. Any thread. */
     public void read(MetricSink sink) {
         sink.value(BrokerMetrics.DISK_FREE, freeBytes);
         sink.value(BrokerMetrics.DISK_FULL, lowOnSpace ? 1 : 0);
     }
 
-    /** What to tell a producer that is not {@link #tryReserve admitted}. */
+    /** The error message for a producer after {@link #tryReserve} returned false. */
     public String rejectionMessage() {
         return rejectionMessage;
     }
 
-    /** Whether {@code bytes} more may be appended. What is admitted must be {@link #release} once, however it ends. */
+    /** Reserves space for an append. A successful reservation must be {@link #release released} exactly once. */
     public boolean tryReserve(long bytes) {
         long total = totalReservedBytes.addAndGet(bytes);
         if (total <= limit) {
@@ -126,21 +127,21 @@ public final class DiskReserve {
         return false;
     }
 
-    /** Of what was admitted {@code bytes} are written, or will not be. */
+    /** Releases reserved bytes that were written or abandoned. */
     public void release(long bytes) {
         totalReleasedBytes.addAndGet(bytes);
     }
 
-    /** A write met a full disk: somebody else fills it, faster than the looks follow. */
+    /** Called when a write hit a full disk, because another process filled it between two checks. */
     public void onDiskFull(PartitionKey partition) {
         long last = diskFullLoggedNanos.get();
         long now = clock.monotonicNanos();
         if (now - last >= DISK_FULL_LOG_INTERVAL.toNanos() && diskFullLoggedNanos.compareAndSet(last, now)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The disk of {0} was full in the middle of a write to partition {1}. What was written of it is taken"
-                            + " back, nothing acknowledged is lost, and it is tried again when producers do. This line"
-                            + " comes once a minute at most.",
+                    "The disk of {0} filled up in the middle of a write to partition {1}. The write was "
+                            + "rolled back, and no acknowledged record is lost. Producers can retry. Logged at most "
+                            + "once a minute.",
                     directory,
                     partition);
         }
@@ -166,37 +167,33 @@ public final class DiskReserve {
 
     private synchronized void check() {
         checkRequested.set(false);
-        // Before the look: what is settled during it counts twice rather than not at all.
-        long settled = totalReleasedBytes.get();
-        long wanted = largestRejected.getAndSet(0);
+        // Read before the disk, so that bytes written during the check count twice rather than not at all.
+        long released = totalReleasedBytes.get();
+        long largestRequest = largestRejected.getAndSet(0);
         long free;
         try {
             free = disk.usableBytes(directory);
         } catch (IOException e) {
-            // The last look holds: appends go on up to its limit and no further.
+            // Appends continue up to the limit of the last successful check.
             if (!checkFailing) {
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "Cannot tell how much of the disk of {0} is free: {1}",
-                        directory,
-                        e);
+                LOG.log(System.Logger.Level.ERROR, "Cannot read the free space on the disk of {0}: {1}", directory, e);
             }
             checkFailing = true;
             return;
         }
         checkFailing = false;
         freeBytes = free;
-        long room = free - reserveBytes;
-        long admitted = totalReservedBytes.get();
-        boolean quiet = admitted == admittedAtLastCheck && room >= PLENTY_BYTES;
-        idleChecks = quiet ? Math.min(idleChecks + 1, CHECKS_UNTIL_IDLE) : 0;
-        admittedAtLastCheck = admitted;
-        boolean nowShort = lowOnSpace ? room < margin() : room < Math.max(1, wanted);
-        rejectionMessage = nowShort ? describe(free) : "the disk of the node has no room for as many bytes";
-        limit = nowShort ? Long.MIN_VALUE : settled + Math.min(room, Long.MAX_VALUE / 2);
-        recheckThreshold = nowShort ? Long.MIN_VALUE : settled + Math.min(room, Long.MAX_VALUE / 2) / 2;
-        if (nowShort != lowOnSpace) {
-            lowOnSpace = nowShort;
+        long available = free - reserveBytes;
+        long reserved = totalReservedBytes.get();
+        boolean idle = reserved == admittedAtLastCheck && available >= PLENTY_BYTES;
+        idleChecks = idle ? Math.min(idleChecks + 1, CHECKS_UNTIL_IDLE) : 0;
+        admittedAtLastCheck = reserved;
+        boolean nowLow = lowOnSpace ? available < margin() : available < Math.max(1, largestRequest);
+        rejectionMessage = nowLow ? describe(free) : "the node's disk has too little space for this batch";
+        limit = nowLow ? Long.MIN_VALUE : released + Math.min(available, Long.MAX_VALUE / 2);
+        recheckThreshold = nowLow ? Long.MIN_VALUE : released + Math.min(available, Long.MAX_VALUE / 2) / 2;
+        if (nowLow != lowOnSpace) {
+            lowOnSpace = nowLow;
             report(free);
         }
     }
@@ -206,7 +203,7 @@ public final class DiskReserve {
     }
 
     private String describe(long free) {
-        return "the disk of the node has " + mebibytes(free) + " left, and " + mebibytes(reserveBytes)
+        return "the node's disk has " + mebibytes(free) + " left, and " + mebibytes(reserveBytes)
                 + " are kept in reserve";
     }
 
@@ -214,8 +211,9 @@ public final class DiskReserve {
         if (lowOnSpace) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The disk of {0} has {1} left, and {2} are kept in reserve (rowlock.log.disk-reserve): produce and new"
-                            + " topics are refused until {3} are free. Add space, or reassign partitions to other nodes.",
+                    "The disk of {0} has {1} left, and {2} are kept in reserve (rowlock.log.disk-reserve): "
+                            + "produce requests and new topics are rejected until {3} are free. Add space, or reassign "
+                            + "partitions to other nodes.",
                     directory,
                     mebibytes(free),
                     mebibytes(reserveBytes),
@@ -223,7 +221,7 @@ public final class DiskReserve {
         } else {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "The disk of {0} has {1} left again: produce is served.",
+                    "The disk of {0} has {1} free again: produce requests are accepted.",
                     directory,
                     mebibytes(free));
         }

@@ -1,6 +1,6 @@
 package io.rowlock.broker.partition.storage;
 
-/** What a node promises by an acknowledgement, where a topic does not say otherwise. */
+/** The guarantee behind an acknowledgement, unless a topic sets its own flush policy. */
 public enum Durability {
     /** Acknowledged means synced to disk. */
     FSYNC,

@@ -1,14 +1,18 @@
 package io.rowlock.broker.partition.storage;
 
 /**
- * Decides how long the next sync waits for company. Producers send their next requests when the last ones are acknowledged, so
- * right after a sync as many appends as it acknowledged are on their way: a sync started at once would miss them, and two half
- * full syncs would follow each other for ever. Waiting ends when they have come, or after twice the time that a sync takes, by
- * when nearly all of them have; where they do not come, it is tried ever more rarely. Confined to the partition's owner.
+ * Delays the next sync briefly, so that it covers more appends. Confined to the partition's owner.
+ *
+ * <p>Producers send their next requests when the previous ones are acknowledged. Right after a sync, about as many
+ * appends as it acknowledged are therefore in flight. An immediate sync would miss them, and half-full syncs would
+ * alternate forever.
+ *
+ * <p>The delay ends when those appends have arrived, or after twice the sync time. If they do not arrive, the delay is
+ * tried less and less often.
  */
 public final class GroupCommitDelay {
 
-    /** However slow the disk, an append waits no longer than this for others. */
+    /** The longest delay, however slow the disk is. */
     public static final long WAIT_NANOS_MAX = 2_000_000;
 
     static final int SKIPS_MAX = 64;
@@ -21,11 +25,11 @@ public final class GroupCommitDelay {
     private int skipsAfterMiss = 1;
 
     /**
-     * A sync ended.
+     * Called when a sync has ended.
      *
-     * @param acknowledged appends that it confirmed
-     * @param waiting appends that were written meanwhile
-     * @param syncNanos how long it took
+     * @param acknowledged the number of appends that it acknowledged
+     * @param waiting the number of appends that still wait
+     * @param syncNanos its duration
      */
     public void onSynced(int acknowledged, int waiting, long syncNanos, long nowNanos) {
         delaying = false;
@@ -42,7 +46,7 @@ public final class GroupCommitDelay {
         deadlineNanos = nowNanos + Math.min(2 * syncNanos, WAIT_NANOS_MAX);
     }
 
-    /** Whether to leave the next sync for later, now that {@code waiting} appends wait for it. */
+    /** Whether to delay the next sync, given that {@code waiting} appends wait for it. */
     public boolean shouldDelay(int waiting, long nowNanos) {
         if (!delaying) {
             return false;
@@ -58,7 +62,8 @@ public final class GroupCommitDelay {
     }
 
     private void onMiss(int waiting) {
-        // Nearly all: who sends at a pace of his own would bring some of them too, and pay for each wait with his time.
+        // Requires 3/4 of them. Producers that send at their own pace also deliver some, but each delay only adds to
+        // their latency.
         if (4 * (waiting - waitingBefore) >= 3 * expected) {
             skipsAfterMiss = 1;
             return;
@@ -67,7 +72,7 @@ public final class GroupCommitDelay {
         skipsAfterMiss = Math.min(SKIPS_MAX, 2 * skipsAfterMiss);
     }
 
-    /** When the wait that goes on ends at the latest. */
+    /** The time at which the current delay ends. */
     public long deadlineNanos() {
         return deadlineNanos;
     }

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says in the log every five seconds how many of the partitions that are to be opened are open, for as long as that takes: a
- * start with many of them, or after a crash, is no start that hangs. Thread-safe.
+ * Logs every 5 seconds how many partitions are open while logs are loading, so that a slow start does not look like a
+ * hang. Thread-safe.
  */
 public final class LogLoadingProgress {
 
@@ -24,7 +24,7 @@ public final class LogLoadingProgress {
     private final AtomicLong opened = new AtomicLong();
     private final AtomicLong scannedBytes = new AtomicLong();
 
-    /** Where the present wave of openings began. Confined to {@link #runRound()}, like all that follows. */
+    /** The counts at the start of the current wave of loading. These 4 fields are confined to {@link #runRound()}. */
     private long openedBefore;
 
     private long scannedBytesBefore;
@@ -42,17 +42,17 @@ public final class LogLoadingProgress {
         scheduler.schedule(INTERVAL, this::runRound);
     }
 
-    /** Says no more. */
+    /** Stops logging. */
     public void stop() {
         stopped = true;
     }
 
-    /** One more is to be opened. */
+    /** Counts a log to open. */
     public void requested() {
         requested.incrementAndGet();
     }
 
-    /** One is open, or cannot be opened. */
+    /** Counts a log that was opened or failed to open. */
     public void opened(long bytes) {
         scannedBytes.addAndGet(bytes);
         opened.incrementAndGet();
@@ -69,7 +69,7 @@ public final class LogLoadingProgress {
         start();
     }
 
-    /** What is to be said now, or null. */
+    /** The next log line, or null if there is no progress to report. */
     @Nullable
     String nextMessage() {
         long now = clock.monotonicNanos();
@@ -84,7 +84,7 @@ public final class LogLoadingProgress {
         logged = done < all;
         return String.format(
                 Locale.ROOT,
-                "Opened %,d of %,d partitions in %d s, %,.1f MB of batches looked at",
+                "Opened %,d of %,d partitions in %d s, %,.1f MB of batches scanned",
                 done - openedBefore,
                 all - openedBefore,
                 Duration.ofNanos(now - beganNanos).toSeconds(),

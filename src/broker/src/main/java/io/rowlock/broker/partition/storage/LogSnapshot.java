@@ -14,7 +14,7 @@ import io.rowlock.log.retention.RetentionConfig;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A log as it was when its owner last published it, to read from on any thread. */
+/** A log as its owner last published it. Any thread may read from it. */
 public final class LogSnapshot {
 
     private final PartitionLog log;
@@ -30,7 +30,7 @@ public final class LogSnapshot {
         this.truncationCount = log.truncationCount();
     }
 
-    /** What the directory's checkpoint may say, with what is known to be confirmed. */
+    /** The checkpoint of this snapshot, with the given high watermark. */
     public Checkpoint checkpoint(long highWatermark) {
         return new Checkpoint(recoveryPoint, view.logStartOffset(), highWatermark, truncationCount);
     }
@@ -44,7 +44,7 @@ public final class LogSnapshot {
         return view.logStartOffset();
     }
 
-    /** Where the oldest segment begins: at or before {@link #startOffset()}. */
+    /** The base offset of the oldest segment, at most {@link #startOffset()}. */
     public long firstSegmentOffset() {
         return view.segmentBaseOffset(0);
     }
@@ -61,25 +61,25 @@ public final class LogSnapshot {
         return view.segmentSizeInBytes(0);
     }
 
-    /** The newest timestamp of the oldest segment in milliseconds, or -1. Waits for the disk. */
+    /** The largest timestamp of the oldest segment in milliseconds, or -1. Blocks on the disk. */
     public long firstSegmentTimestamp() throws IOException {
         long newest = view.largestTimestamp(0);
         return newest == Long.MAX_VALUE ? -1 : newest;
     }
 
-    /** See {@link LogView#firstRetainedOffset}. Waits for the disk. */
+    /** See {@link LogView#firstRetainedOffset}. Blocks on the disk. */
     public long firstRetainedOffset(RetentionConfig retention, long highWatermark, long nowMillis, ExpiryCheck expiry)
             throws IOException {
         return view.firstRetainedOffset(retention, highWatermark, nowMillis, expiry);
     }
 
-    /** What of the log can be compacted. Waits for the disk. */
+    /** The range that can be compacted. Blocks on the disk. */
     public CleanableRange cleanable(long cleanedUntil, long lastStableOffset, long nowMillis, CompactionConfig config)
             throws IOException {
         return CleanableLog.range(view, cleanedUntil, compactableUntil(lastStableOffset), nowMillis, config);
     }
 
-    /** What a record takes the place of must not go before that record is on disk. */
+    /** Stops at the recovery point, because a record may be removed only once its successor is durable. */
     public long compactableUntil(long lastStableOffset) {
         return Math.min(lastStableOffset, recoveryPoint);
     }
@@ -98,23 +98,26 @@ public final class LogSnapshot {
         return view.epochOf(offset);
     }
 
-    /** The leader epoch of the last record, also where the log's start has passed it by; -1 if there was never one. */
+    /**
+     * The leader epoch of the last record, even if that record is below the log start offset; -1 if there never was
+     * one.
+     */
     public int lastRecordEpoch() {
         long end = endOffset();
         return startOffset() == end ? latestEpoch() : epochOf(end - 1);
     }
 
-    /** Where {@code epoch}, or the largest one below it, ends (KIP-101, KIP-320). */
+    /** The end offset of {@code epoch}, or of the largest earlier epoch (KIP-101, KIP-320). */
     public EpochEnd epochEnd(int epoch) {
         return view.epochEndOffset(epoch);
     }
 
-    /** Whether it keeps memory that a log needs only while it is written to. */
+    /** Whether the log holds index memory that it needs only for appends. */
     public boolean holdsIndexes() {
         return view.hasIndexesInMemory();
     }
 
-    /** Whether reading from {@code offset} waits for no disk. */
+    /** Whether a read at {@code offset} is served without blocking on the disk. */
     public boolean isHot(long offset) {
         return view.isHot(offset);
     }
@@ -124,12 +127,12 @@ public final class LogSnapshot {
         return log.read(view, offset, upperBound, maxBytes, atLeastOneBatch);
     }
 
-    /** The first record below {@code upperBound} at or after {@code timestamp}, or null. Waits for the disk. */
+    /** The first record below {@code upperBound} at or after {@code timestamp}, or null. Blocks on the disk. */
     public @Nullable TimestampOffset offsetForTimestamp(long timestamp, long upperBound) throws IOException {
         return log.offsetForTimestamp(view, timestamp, upperBound);
     }
 
-    /** The first record with the largest timestamp of those below {@code upperBound}, or null. Waits for the disk. */
+    /** The first record with the largest timestamp below {@code upperBound}, or null. Blocks on the disk. */
     public @Nullable TimestampOffset maxTimestampOffset(long upperBound) throws IOException {
         return log.maxTimestampOffset(view, upperBound);
     }

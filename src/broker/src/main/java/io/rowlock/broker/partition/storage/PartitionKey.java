@@ -3,15 +3,15 @@ package io.rowlock.broker.partition.storage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.UUID;
 
-/** Which partition: by id, since a name may be given to another topic; the name is for people and for paths. */
+/** Identifies a partition by topic id, because topic names can be reused. The name is for messages and paths. */
 public record PartitionKey(UUID topicId, String topic, int index) {
 
-    /** The name of its directory, as in Kafka. */
+    /** The name of the partition's directory, as in Kafka. */
     public String directoryName() {
         return topic + "-" + index;
     }
 
-    /** As the metadata names it. */
+    /** The partition's id in the cluster metadata. */
     public PartitionId id() {
         return new PartitionId(topicId, index);
     }

@@ -9,12 +9,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the files of segments that left their logs off the disk, late and one log after the other, so that at most one thread
- * of the pool is busy with it. What a stop or a failure leaves behind goes at the next start. Thread-safe.
+ * Deletes the files of removed segments after a delay. Handles one log at a time, so that it occupies at most one pool
+ * thread. The next start deletes any leftovers. Thread-safe.
  */
 public final class SegmentFileDeleter {
 
-    /** How long files are left alone that somebody still reads. */
+    /** The delay before the next attempt to delete files that are still being read. */
     public static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private static final System.Logger LOG = System.getLogger(SegmentFileDeleter.class.getName());
@@ -33,12 +33,12 @@ public final class SegmentFileDeleter {
         this.batcher = new Batcher<>(1, Work::segments, diskPool, batch -> run(batch.get(0)));
     }
 
-    /** Marks the files as rubbish soon, and deletes them {@code delay} after that. */
+    /** Renames the files as deleted soon, and deletes them {@code delay} later. */
     public void schedule(PartitionKey key, SegmentDeletion segments, Duration delay) {
         enqueue(new Work(key, segments, delay));
     }
 
-    /** Nothing is begun any more. */
+    /** Starts no further work. */
     public void stop() {
         stopped = true;
     }
@@ -63,7 +63,7 @@ public final class SegmentFileDeleter {
         }
     }
 
-    /** Returns after what time something is left to do; null if nothing is. */
+    /** Returns the delay until the next step, or null if no step is left. */
     private static @Nullable Duration attempt(Work work) {
         try {
             if (work.deleteAfter() != null) {
@@ -74,7 +74,8 @@ public final class SegmentFileDeleter {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Cannot delete the files of {0} segments that left partition {1}: {2}. They go at the next start.",
+                    "Cannot delete the files of {0} removed segments of partition {1}: {2}. The next start "
+                            + "deletes them.",
                     work.segments().count(),
                     work.key(),
                     e.getMessage());

@@ -9,8 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Lets records be acknowledged before they are synced only once the data directory says so. After a power loss that alone tells what may
- * be gone: until the next start the node or the topic may be set to something else. Thread-safe, never blocks.
+ * Allows acknowledgements before the sync only after that is recorded in the data directory. After a power loss only
+ * this record shows which topics may have lost data, because settings can change before the next start. Thread-safe,
+ * never blocks.
  */
 public final class UnsyncedAckGate {
 
@@ -21,24 +22,24 @@ public final class UnsyncedAckGate {
     private final Executor diskPool;
     private final Set<UUID> requested = ConcurrentHashMap.newKeySet();
 
-    /** @param durability what the node promises where topics do not say otherwise */
+    /** @param durability the node's default for topics without a flush policy */
     public UnsyncedAckGate(LogDirectory directory, Durability durability, Executor diskPool) {
         this.directory = directory;
         this.durability = durability;
         this.diskPool = diskPool;
     }
 
-    /** What counts for a topic at this moment where {@code wanted} is what it is set to: that, or for a while one that syncs first. */
-    public FlushPolicy effectivePolicy(UUID topic, FlushPolicy wanted) {
-        if (wanted.syncBeforeAck() || directory.unsyncedTopics().contains(topic)) {
-            return wanted;
+    /** Returns {@code configured}, or a policy that syncs first until the data directory has recorded the topic. */
+    public FlushPolicy effectivePolicy(UUID topic, FlushPolicy configured) {
+        if (configured.syncBeforeAck() || directory.unsyncedTopics().contains(topic)) {
+            return configured;
         }
         if (requested.add(topic)) {
             diskPool.execute(() -> persist(topic));
         }
         return directory.unsyncedTopics().contains(topic)
-                ? wanted
-                : new FlushPolicy(true, wanted.everyMessages(), wanted.everyMillis());
+                ? configured
+                : new FlushPolicy(true, configured.everyMessages(), configured.everyMillis());
     }
 
     private void persist(UUID topic) {
@@ -47,8 +48,8 @@ public final class UnsyncedAckGate {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Cannot note in {0} that topic {1} is acknowledged before it is synced: {2}. It is synced first until the"
-                            + " next start.",
+                    "Cannot record in {0} that topic {1} allows unsynced acknowledgements: {2}. Until the "
+                            + "next start, its records are synced before they are acknowledged.",
                     directory.root(),
                     topic,
                     e.getMessage());

@@ -28,7 +28,7 @@ class CleanerBackoffTest {
     }
 
     @Test
-    void eachFailureInARowIsFollowedByALongerPauseUpToTenMinutes() {
+    void theBackoffDoublesUpToTenMinutes() {
         for (int seconds : new int[] {15, 30, 60, 120, 240, 480, 600, 600}) {
             setbacks.failed(ONE, new DiskFullException("full", null));
             assertThat(setbacks.isBackingOff(OTHER)).isFalse();
@@ -40,7 +40,7 @@ class CleanerBackoffTest {
     }
 
     @Test
-    void aDefectIsNotMetTwice() {
+    void aPermanentFailureIsNotRetried() {
         setbacks.failed(ONE, new IllegalStateException("a rule was broken"));
         setbacks.failed(OTHER, new OutOfMemoryError("too large a batch"));
         clock.advance(Duration.ofDays(1));
@@ -49,7 +49,7 @@ class CleanerBackoffTest {
     }
 
     @Test
-    void otherSettingsMayHelpWhereAPauseDoesNot() {
+    void changedSettingsAllowARetryOfAPermanentFailure() {
         setbacks.failed(ONE, new OutOfMemoryError("too large a buffer"));
         setbacks.failed(OTHER, new IOException("once"));
         setbacks.settingsChanged();

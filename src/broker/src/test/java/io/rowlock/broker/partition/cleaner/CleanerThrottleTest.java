@@ -13,7 +13,7 @@ class CleanerThrottleTest {
     private final CleanerThrottle throttle = new CleanerThrottle(clock, () -> bytesPerSecond);
 
     @Test
-    void pausesForAsLongAsTheBytesMayTake() {
+    void pausesForAsLongAsTheRateRequires() {
         assertThat(throttle.pause()).isZero();
         throttle.record(500);
         throttle.record(1000);
@@ -25,14 +25,14 @@ class CleanerThrottleTest {
     }
 
     @Test
-    void timeInWhichNothingWasHandledIsNotSavedUp() {
+    void idleTimeIsNotSavedUp() {
         clock.advance(Duration.ofDays(1));
         throttle.record(1000);
         assertThat(throttle.pause()).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
-    void aRateThatChangesHoldsForWhatIsOwed() {
+    void aNewRateAppliesToTheExistingDebt() {
         bytesPerSecond = 1;
         throttle.record(1 << 20);
         assertThat(throttle.pause()).isEqualTo(Duration.ofSeconds(1 << 20));

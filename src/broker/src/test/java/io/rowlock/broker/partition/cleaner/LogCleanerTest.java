@@ -30,7 +30,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Compaction beside everything else that partitions do, by hand. */
+/** Compaction, driven step by step beside the other work of partitions. */
 class LogCleanerTest {
 
     private static final TopicInfo TOPIC = SimulatedPartitions.topic("t", 1, 1);
@@ -100,7 +100,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void keepsTheLastValueOfEachKeyAndGoesOnFromThere() throws IOException, InvalidRecordsException {
+    void retainsTheLastValueOfEachKeyAndResumesFromThere() throws IOException, InvalidRecordsException {
         node.start();
         Partition partition = node.assign(TOPIC);
         write(partition, 10);
@@ -163,7 +163,7 @@ class LogCleanerTest {
 
     /** Others may have left the in-sync replicas since, and the leader goes on without them. */
     @Test
-    void aFollowerKeepsTombstonesWhileItMayNotHearOfTheCluster() throws IOException, InvalidRecordsException {
+    void aFollowerRetainsTombstonesWhileItsMetadataMayBeStale() throws IOException, InvalidRecordsException {
         node.start();
         Partition partition = node.assign(led(SimulatedPartitions.NODE, 1));
         node.append(partition, 1, SimulatedPartitions.keyed("deleted", null));
@@ -196,7 +196,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void leavesAloneWhatIsNotDueOrNotCompacted() throws IOException, InvalidRecordsException {
+    void skipsLogsThatAreNotDueOrNotCompacted() throws IOException, InvalidRecordsException {
         node.compaction = null;
         node.start();
         Partition partition = node.assign(TOPIC);
@@ -207,7 +207,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void aStopWaitsForTheStepUnderWayAndTheNextStartGoesOn() throws IOException, InvalidRecordsException {
+    void aStopWaitsForTheRunningStepAndTheNextStartResumes() throws IOException, InvalidRecordsException {
         node.start();
         Partition partition = node.assign(TOPIC);
         write(partition, 10);
@@ -232,7 +232,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void aDeletedTopicGoesInTheMiddleOfItsCompaction() throws IOException {
+    void aTopicCanBeDeletedDuringItsCompaction() throws IOException {
         node.start();
         Partition partition = node.assign(TOPIC);
         write(partition, 10);
@@ -274,7 +274,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void takesNoMoreOfTheDiskThanItMay() throws IOException {
+    void respectsTheIoRateLimit() throws IOException {
         node.cleanerSettings = new CleanerSettings(1, 1 << 20, 0.9, 4096, 1000, BACKOFF);
         node.start();
         Partition partition = node.assign(TOPIC);
@@ -332,7 +332,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void aLogWithoutRoomDoesNotKeepTheOthersFromBeingCompacted() throws IOException, InvalidRecordsException {
+    void aLogWithoutSpaceDoesNotBlockOtherCompactions() throws IOException, InvalidRecordsException {
         node.start();
         Partition small = node.assign(OTHER);
         write(small, 10);
@@ -353,7 +353,7 @@ class LogCleanerTest {
     }
 
     @Test
-    void aReadThatFailedOnceDoesNotEndCompactionForGood() throws IOException, InvalidRecordsException {
+    void aTransientReadFailureDoesNotEndCompaction() throws IOException, InvalidRecordsException {
         node.start();
         Partition partition = node.assign(TOPIC);
         write(partition, 10);

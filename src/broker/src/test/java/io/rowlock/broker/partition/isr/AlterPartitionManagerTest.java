@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class AlterPartitionManagerTest {
 
     @Test
-    void aQuestionThatCannotBePutIsPutAgain() throws IOException {
+    void aRequestThatThrowsIsRetried() throws IOException {
         SimulatedPartitions sim = new SimulatedPartitions();
         AtomicInteger asked = new AtomicInteger();
         sim.proposals = new AlterPartitionManager(

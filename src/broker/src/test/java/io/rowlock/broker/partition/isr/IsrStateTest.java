@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a leader must count with, against a store that decides late and whose answers get lost. */
+/** The maximal ISR, against a store that commits late and loses responses. */
 class IsrStateTest {
 
     /** A compare-and-set that was asked for and not decided, perhaps one that the leader believes lost. */
@@ -35,7 +35,7 @@ class IsrStateTest {
     }
 
     @Test
-    void whoeverMayBeAMemberIsCountedWith() {
+    void theMaximalIsrCoversEveryIsrThatMayBeCommitted() {
         int lingered = 0;
         for (long seed = 0; seed < 2000; seed++) {
             lingered += history(new SimRandom(seed), seed);
@@ -99,7 +99,7 @@ class IsrStateTest {
     }
 
     @Test
-    void aRemovalCountsOnlyOnceTheStoreSaysSo() {
+    void aRemovalCountsOnlyOnceItIsCommitted() {
         IsrState set = new IsrState(4, List.of(1, 2));
         IsrState.Proposal proposal = Objects.requireNonNull(set.propose(List.of(), List.of(2)));
         assertThat(proposal).isEqualTo(new IsrState.Proposal(4, List.of(1)));
@@ -113,7 +113,7 @@ class IsrStateTest {
     }
 
     @Test
-    void anAdditionCountsAtOnceAndUntilItIsRefused() {
+    void anAdditionCountsAtOnceAndUntilItIsRejected() {
         IsrState set = new IsrState(4, List.of(1));
         set.propose(List.of(2), List.of());
         assertThat(set.maximalIsr()).containsExactly(1, 2);
@@ -124,7 +124,7 @@ class IsrStateTest {
     }
 
     @Test
-    void whatMayBeCommittedByALostQuestionIsEndedByAskingForTheSameSet() {
+    void proposingTheSameIsrResolvesALostResponse() {
         IsrState set = new IsrState(4, List.of(1));
         set.propose(List.of(2), List.of());
         set.onRejected(4, true);

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the node does about records that are kept no longer. */
+/** Deletion of segments by retention. */
 class RetentionTaskTest {
 
     private static final Path DIRECTORY = SimulatedPartitions.ROOT.resolve("a-0");
@@ -93,7 +93,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void whatIsOldLeavesTheLogAtOnceAndTheDiskLater() throws IOException {
+    void expiredSegmentsLeaveTheLogAtOnceAndTheDiskLater() throws IOException {
         node.retention = ONE_HOUR;
         Partition partition = start();
         append(partition, 3);
@@ -128,7 +128,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void whatIsTooMuchGoes() throws IOException {
+    void segmentsAboveTheSizeLimitAreDeleted() throws IOException {
         node.retention = new RetentionConfig(true, RetentionConfig.UNLIMITED, 2L * node.segmentBytes, 0);
         Partition partition = start();
         append(partition, 5);
@@ -138,7 +138,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void nothingGoesThatTheReplicasHaveNotConfirmed() throws IOException {
+    void nothingAboveTheHighWatermarkIsDeleted() throws IOException {
         node.retention = new RetentionConfig(true, 0, 0, 0);
         Partition partition = start();
         append(partition, 2);
@@ -171,7 +171,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void aPartitionAtRestCostsItsOwnerNothing() throws IOException {
+    void anIdlePartitionCostsItsOwnerNothing() throws IOException {
         node.retention = ONE_HOUR;
         Partition partition = start();
         append(partition, 3);
@@ -188,7 +188,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void aStartThatCannotBeKeptIsNotBegun() throws IOException {
+    void aLogStartThatCannotBeCheckpointedIsNotApplied() throws IOException {
         node.retention = ONE_HOUR;
         Partition partition = start();
         append(partition, 3);
@@ -204,7 +204,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void aReaderFinishesAndTheNextOneHearsThatItIsGone() throws IOException {
+    void aRunningReadFinishesAndTheNextOneFindsTheSegmentGone() throws IOException {
         node.retention = ONE_HOUR;
         Partition partition = start();
         append(partition, 3);
@@ -221,7 +221,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void aCrashBringsNothingBack() throws IOException {
+    void aCrashRestoresNoDeletedRecords() throws IOException {
         node.retention = ONE_HOUR;
         node.policy = SimulatedPartitions.FSYNC;
         Partition partition = start();
@@ -237,7 +237,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void manyPartitionsAreLookedAtInPortions() throws IOException {
+    void manyPartitionsAreCheckedInSeveralTasks() throws IOException {
         node.retention = ONE_HOUR;
         node.start();
         int count = RetentionTask.PARTITIONS_PER_TASK + 1;
@@ -276,7 +276,7 @@ class RetentionTaskTest {
     }
 
     @Test
-    void whatChangedIsReported() throws IOException {
+    void changesAreReported() throws IOException {
         node.retention = ONE_HOUR;
         Reports reports = new Reports();
         node.store = reports;

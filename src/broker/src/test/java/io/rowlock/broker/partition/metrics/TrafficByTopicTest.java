@@ -39,7 +39,7 @@ class TrafficByTopicTest {
     }
 
     @Test
-    void onlySoManyTopicsHaveSeriesAndNoCounterEverGoesBack() {
+    void theNumberOfSeriesIsBoundedAndNoCounterDecreases() {
         for (int topic = 0; topic < TrafficByTopic.OWN_SERIES_MAX; topic++) {
             receive(topic, 10);
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is told of a node's replicas, also of those that cannot be served, and of their producers. */
+/** The description of a node's replicas, including offline ones. */
 class DirectoryContentsTest {
 
     private static final TopicInfo TOPIC = topic("t", 1, 0);
@@ -41,7 +41,7 @@ class DirectoryContentsTest {
     }
 
     @Test
-    void tellsTheSizeOfWhatIsOpen() {
+    void reportsTheSizeOfOpenLogs() {
         Partition partition = sim.assign(TOPIC);
         assertThat(replicas()).containsExactly(new Replica(partition.key(), 0, 0));
         int bytes = sizeOf(3);
@@ -60,7 +60,7 @@ class DirectoryContentsTest {
     }
 
     @Test
-    void tellsOfAnOfflineLogWhatItsFilesHold() {
+    void reportsTheFileSizesOfAnOfflineLog() {
         Partition partition = sim.assign(TOPIC);
         sim.append(partition, ALL, batch(3));
         sim.syncAll();
@@ -71,7 +71,7 @@ class DirectoryContentsTest {
     }
 
     @Test
-    void leavesOutWhatIsDeleted() {
+    void omitsDeletedPartitions() {
         sim.assign(TOPIC);
         sim.announceDeletion(TOPIC);
         sim.owner.runAll();
@@ -79,7 +79,7 @@ class DirectoryContentsTest {
     }
 
     @Test
-    void tellsOfEveryProducerItsLastBatch() {
+    void reportsTheLastBatchOfEveryProducer() {
         Partition partition = sim.assign(TOPIC);
         assertThat(producers(partition)).isEmpty();
         sim.append(partition, ALL, batch(7, 0));

@@ -71,7 +71,7 @@ class ProgressReporterTest {
     }
 
     @Test
-    void onlyWhatChangedIsReported() {
+    void onlyChangesAreReported() {
         reporter();
         Partition a = node.assign(SimulatedPartitions.topic("a", 1, 5));
         Partition b = node.assign(SimulatedPartitions.topic("b", 2, 5));
@@ -96,7 +96,7 @@ class ProgressReporterTest {
     }
 
     @Test
-    void whatAnAbsentStoreMissedIsReportedWhenItIsBack() {
+    void missedChangesAreReportedWhenTheStoreIsBack() {
         reporter();
         Partition a = node.assign(SimulatedPartitions.topic("a", 1, 5));
         store.away = true;
@@ -109,7 +109,7 @@ class ProgressReporterTest {
     }
 
     @Test
-    void noRoundBeginsBeforeTheOneBeforeIsOver() {
+    void roundsDoNotOverlap() {
         reporter();
         Partition a = node.assign(SimulatedPartitions.topic("a", 1, 5));
         store.slow = true;
@@ -124,7 +124,7 @@ class ProgressReporterTest {
     }
 
     @Test
-    void aStatementHasABound() {
+    void aStatementHasASizeLimit() {
         int max = ChangeReporter.PARTITIONS_MAX;
         node.announce(SimulatedPartitions.topic(
                 "t",
@@ -142,7 +142,7 @@ class ProgressReporterTest {
     }
 
     @Test
-    void theStopReportsWhatChangedAndIsTheLast() {
+    void stoppingSendsALastReport() {
         ProgressReporter reporter = reporter();
         Partition a = node.assign(SimulatedPartitions.topic("a", 1, 5));
         node.pass(ProgressReporter.INTERVAL);

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is kept free of the disk, to the byte. */
+/** The disk reserve, to the byte. */
 class DiskReserveTest {
 
     private static final int RESERVE = 1_000;
@@ -56,7 +56,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatLiesAboveTheReserveIsAdmittedToTheLastByteBeforeAnybodyLooksAgain() {
+    void allSpaceAboveTheReserveCanBeReservedBetweenChecks() {
         disk.setCapacity(RESERVE + 100);
         reserve.start();
         assertThat(reserve.tryReserve(101)).isFalse();
@@ -67,7 +67,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatIsAdmittedAndNotWrittenYetCountsWhenItIsLookedAgain() throws IOException {
+    void reservedButUnwrittenBytesCountAtTheNextCheck() throws IOException {
         disk.setCapacity(RESERVE + 100);
         reserve.start();
         assertThat(reserve.tryReserve(60)).isTrue();
@@ -84,7 +84,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aDiskWithPlentyOfRoomIsLookedAtRarelyUntilSomethingIsAppended() {
+    void aDiskWithPlentyOfSpaceIsCheckedRarelyUntilAnAppend() {
         rest(RESERVE + DiskReserve.PLENTY_BYTES);
         disk.setCapacity(RESERVE);
         lookAgain();
@@ -95,7 +95,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aDiskAtRestIsStillLookedAt() {
+    void anIdleDiskIsStillChecked() {
         rest(RESERVE + DiskReserve.PLENTY_BYTES);
         disk.setCapacity(RESERVE);
         scheduler.advance(DiskReserve.IDLE_INTERVAL);
@@ -104,7 +104,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aDiskWithLessRoomIsLookedAtAsOftenAsEver() {
+    void aDiskWithLessSpaceIsCheckedAtTheNormalRate() {
         rest(RESERVE + DiskReserve.PLENTY_BYTES - 1);
         disk.setCapacity(RESERVE);
         lookAgain();
@@ -126,7 +126,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void itIsShortWithNothingAboveTheReserveAndNotWithOneByte() {
+    void spaceIsLowOnlyWithNoByteAboveTheReserve() {
         disk.setCapacity(RESERVE + 1);
         reserve.start();
         assertThat(reserve.lowSpaceMessage()).isNull();
@@ -138,7 +138,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void itIsShortUntilThereIsAMarginAboveTheReserve() {
+    void spaceStaysLowUntilThereIsAMarginAboveTheReserve() {
         disk.setCapacity(RESERVE);
         reserve.start();
         disk.setCapacity(RESERVE + MARGIN - 1);
@@ -151,7 +151,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatIsAboveTheReserveButTooLittleForWhatComesIsShortToo() {
+    void spaceIsAlsoLowIfTheNextBatchDoesNotFit() {
         disk.setCapacity(RESERVE + 100);
         reserve.start();
         assertThat(reserve.tryReserve(101)).isFalse();
@@ -160,7 +160,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void halfOfTheRoomBringsALookBeforeItsTime() {
+    void usingHalfOfTheBudgetTriggersAnEarlyCheck() {
         disk.setCapacity(RESERVE + 100);
         reserve.start();
         disk.setCapacity(RESERVE + 200);
@@ -175,7 +175,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aPartitionRefusesBeforeAnythingIsWrittenAndGoesOnWhenThereIsSpaceAgain() throws IOException {
+    void aPartitionRejectsBeforeWritingAndResumesWhenThereIsSpace() throws IOException {
         ByteBuf first = batch(1);
         int bytes = first.readableBytes();
         sim.diskReserveBytes = 10_000;
@@ -205,7 +205,7 @@ class DiskReserveTest {
 
     /** Its answer was lost: refused now, the application would write it again. */
     @Test
-    void whatIsThereAlreadyNeedsNoRoom() throws IOException {
+    void aDuplicateNeedsNoSpace() throws IOException {
         ByteBuf once = batch(7L, 0);
         sim.diskReserveBytes = 10_000;
         sim.start();
@@ -221,7 +221,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatTheLogRefusesTakesNoRoom() throws IOException {
+    void aRejectedBatchReservesNoSpace() throws IOException {
         ByteBuf unknown = batch(7L, 5);
         sim.diskReserveBytes = 10_000;
         sim.start();
@@ -243,7 +243,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void aDiskThatIsFullInTheMiddleOfAWriteCostsThatWriteAloneAndItIsTriedAgainLater() throws IOException {
+    void aFullDiskFailsOnlyTheCurrentWriteAndAppendsResumeLater() throws IOException {
         sim.start();
         Partition partition = sim.assign(topic("t", 1, 0));
         sim.syncAll();
@@ -268,7 +268,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatWaitsForASyncWhenTheDiskIsFullIsAcknowledgedWhenThatIsDone() throws IOException {
+    void appendsThatWaitForASyncAreStillAcknowledgedOnAFullDisk() throws IOException {
         sim.start();
         Partition partition = sim.assign(topic("t", 1, 0));
         sim.syncAll();
@@ -289,7 +289,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatWaitsForAWriteToBeTakenBackIsDoneWithWhenTheTopicIsDeleted() throws IOException {
+    void aTaskThatWaitsForARollbackEndsWhenTheTopicIsDeleted() throws IOException {
         sim.start();
         TopicInfo topic = topic("t", 1, 0);
         Partition partition = sim.assign(topic);
@@ -305,7 +305,7 @@ class DiskReserveTest {
     }
 
     @Test
-    void whatWaitsForAWriteToBeTakenBackIsDoneWithWhenThatFails() throws IOException {
+    void aTaskThatWaitsForARollbackEndsWhenTheRollbackFails() throws IOException {
         sim.start();
         Partition partition = sim.assign(topic("t", 1, 0));
         sim.append(partition, ALL);

@@ -70,7 +70,7 @@ class FlushPolicyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 10})
-    void soManyRecordsBringASyncAndOneLessDoesNot(int messages) {
+    void flushMessagesTriggersASyncExactlyAtTheLimit(int messages) {
         Partition partition = leader(messages, NEVER);
         sim.append(partition, ALL, batch(messages - 1));
         assertThat(sim.syncs).isEmpty();
@@ -104,7 +104,7 @@ class FlushPolicyTest {
     }
 
     @Test
-    void aRecordThatComesDuringASyncIsSyncedWhenItsTimeIsUp() {
+    void aRecordWrittenDuringASyncIsSyncedAtItsDeadline() {
         Partition partition = leader(5, 500);
         sim.append(partition, ALL);
         sim.pass(Duration.ofMillis(400));
@@ -118,7 +118,7 @@ class FlushPolicyTest {
     }
 
     @Test
-    void aShorterAgeCountsAtOnceAlsoForWhatIsThere() {
+    void aShorterFlushMsAppliesToExistingRecords() {
         Partition partition = leader(NEVER, 3_600_000);
         sim.append(partition, ALL);
         sim.pass(Duration.ofSeconds(1));
@@ -132,7 +132,7 @@ class FlushPolicyTest {
     }
 
     @Test
-    void oneMessageCountsAtOnceForWhatComesAndWhatIsThere() {
+    void flushMessagesOfOneAppliesToNewAndExistingRecords() {
         Partition partition = leader(100, NEVER);
         assertThat(isAcknowledged(sim.append(partition, ALL))).isTrue();
         change(1, NEVER);
@@ -144,7 +144,7 @@ class FlushPolicyTest {
     }
 
     @Test
-    void whatWaitsForASyncIsAcknowledgedWhenTheTopicNeedsNoneAnyMore() {
+    void waitingAppendsAreAcknowledgedWhenTheTopicStopsRequiringASync() {
         Partition partition = leader(1, NEVER);
         Append first = sim.append(partition, ALL);
         Append second = sim.append(partition, ALL);

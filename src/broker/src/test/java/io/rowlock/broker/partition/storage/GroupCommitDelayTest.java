@@ -14,7 +14,7 @@ class GroupCommitDelayTest {
     private final GroupCommitDelay gathering = new GroupCommitDelay();
 
     @Test
-    void waitsForNobodyWhereNothingWasAcknowledged() {
+    void doesNotDelayIfNothingWasAcknowledged() {
         assertThat(gathering.shouldDelay(1, NOW)).isFalse();
         gathering.onSynced(0, 1, SYNC_NANOS, NOW);
         assertThat(gathering.shouldDelay(1, NOW)).isFalse();
@@ -51,7 +51,7 @@ class GroupCommitDelayTest {
 
     /** A producer that sends at a pace of its own is held up ever more rarely: 1, 2, 4 and at last 64 syncs apart. */
     @Test
-    void triesEverMoreRarelyWhereNobodyComes() {
+    void delaysLessAndLessOftenIfNoAppendsArrive() {
         for (int apart = 1; apart <= 4 * GroupCommitDelay.SKIPS_MAX; apart *= 2) {
             gathering.onSynced(1, 0, SYNC_NANOS, NOW);
             assertThat(gathering.shouldDelay(0, NOW)).isTrue();

@@ -31,7 +31,7 @@ class UnsyncedAckGateTest {
     }
 
     @Test
-    void nothingIsAcknowledgedUnsyncedBeforeThatIsNoted() {
+    void nothingIsAcknowledgedUnsyncedBeforeThatIsRecorded() {
         sim.assign(SimulatedPartitions.topic("t", 1, 0));
         sim.syncAll();
         sim.logPool = notes::add;
@@ -51,7 +51,7 @@ class UnsyncedAckGateTest {
 
     /** While the node is down, somebody has the topic synced again: that brings back nothing. */
     @Test
-    void whatWasPromisedThenCountsAfterAPowerLoss() throws IOException {
+    void theRecordedPolicyCountsAfterAPowerLoss() throws IOException {
         sim.policy = UNSYNCED;
         Partition partition = sim.assign(SimulatedPartitions.topic("t", 1, 0));
         assertThat(isAcknowledged(sim.append(partition, SimulatedPartitions.ALL)))
