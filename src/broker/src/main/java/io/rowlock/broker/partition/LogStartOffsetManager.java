@@ -45,7 +45,7 @@ public final class LogStartOffsetManager {
     public LogStartOffsetManager(PartitionLogManager logs, Executor diskPool, SegmentFileDeleter files) {
         this.logs = logs;
         this.files = files;
-        this.batcher = new Batcher<>(Integer.MAX_VALUE, Request::done, diskPool, this::write);
+        this.batcher = new Batcher<>(Integer.MAX_VALUE, request -> request, diskPool, this::write);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition.concurrent;
 
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,8 +19,7 @@ import java.util.function.Function;
  */
 public final class Batcher<T> {
 
-    private static final Duration BACKOFF_MIN = Duration.ofMillis(50);
-    private static final Duration BACKOFF_MAX = Duration.ofSeconds(2);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
 
     private final int batchSizeMax;
     private final Function<T, ?> key;
@@ -29,7 +29,7 @@ public final class Batcher<T> {
     // Guarded by this.
     private final Map<Object, T> waiting = new LinkedHashMap<>();
     private boolean inFlight;
-    private Duration backoff = BACKOFF_MIN;
+    private int retries;
 
     /**
      * @param key a new item replaces a waiting item that has an equal key
@@ -73,16 +73,14 @@ public final class Batcher<T> {
         Duration delay;
         synchronized (this) {
             items.forEach(item -> waiting.putIfAbsent(key.apply(item), item));
-            delay = backoff;
-            Duration doubled = backoff.multipliedBy(2);
-            backoff = doubled.compareTo(BACKOFF_MAX) < 0 ? doubled : BACKOFF_MAX;
+            delay = BACKOFF.pause(++retries);
         }
         scheduler.schedule(delay, this::next);
     }
 
     /** Makes the next {@link #retry} use the shortest backoff. */
     public synchronized void resetBackoff() {
-        backoff = BACKOFF_MIN;
+        retries = 0;
     }
 
     private synchronized List<T> take() {

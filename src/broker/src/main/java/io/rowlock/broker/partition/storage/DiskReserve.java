@@ -64,7 +64,7 @@ public final class DiskReserve {
     private volatile String rejectionMessage = "";
     private volatile boolean stopped;
     private volatile int idleChecks;
-    private long admittedAtLastCheck;
+    private long reservedAtLastCheck;
     private boolean checkFailing;
 
     /**
@@ -185,9 +185,9 @@ public final class DiskReserve {
         freeBytes = free;
         long available = free - reserveBytes;
         long reserved = totalReservedBytes.get();
-        boolean idle = reserved == admittedAtLastCheck && available >= PLENTY_BYTES;
+        boolean idle = reserved == reservedAtLastCheck && available >= PLENTY_BYTES;
         idleChecks = idle ? Math.min(idleChecks + 1, CHECKS_UNTIL_IDLE) : 0;
-        admittedAtLastCheck = reserved;
+        reservedAtLastCheck = reserved;
         boolean nowLow = lowOnSpace ? available < margin() : available < Math.max(1, largestRequest);
         rejectionMessage = nowLow ? describe(free) : "the node's disk has too little space for this batch";
         limit = nowLow ? Long.MIN_VALUE : released + Math.min(available, Long.MAX_VALUE / 2);
