@@ -349,24 +349,43 @@ public final class Broker {
     }
 
     /** A listener for clients, not started yet. */
-    public KafkaListener listener(Vertx vertx, String name, String host, int port) {
-        description.addClientListener(name, host, port);
+    public KafkaListener listener(Vertx vertx, RunningBroker.Address address) {
+        description.addClientListener(address.name(), address.host(), address.port());
         TcpServer.Settings settings = new TcpServer.Settings(
-                host, port, config.eventLoops(), () -> liveSettings.get().maxConnections(), BACKLOG);
+                address.host(),
+                address.port(),
+                config.eventLoops(),
+                () -> liveSettings.get().maxConnections(),
+                BACKLOG);
         return metrics.register(
                 ListenerKind.CLIENT,
-                new KafkaListener(vertx, name, ListenerKind.CLIENT, settings, connections, apis(), metrics.requests()));
+                new KafkaListener(
+                        vertx,
+                        address.name(),
+                        ListenerKind.CLIENT,
+                        address.security(),
+                        settings,
+                        connections,
+                        apis(),
+                        metrics.requests()));
     }
 
     /** The listener for the other nodes, not started yet. What bounds clients' connections does not count here. */
-    public KafkaListener peerListener(Vertx vertx, String name, String host, int port) {
-        description.addPeerListener(name, host, port);
-        TcpServer.Settings settings =
-                new TcpServer.Settings(host, port, config.eventLoops(), PEER_CONNECTIONS_MAX, BACKLOG);
+    public KafkaListener peerListener(Vertx vertx, RunningBroker.Address address) {
+        description.addPeerListener(address.name(), address.host(), address.port());
+        TcpServer.Settings settings = new TcpServer.Settings(
+                address.host(), address.port(), config.eventLoops(), PEER_CONNECTIONS_MAX, BACKLOG);
         return metrics.register(
                 ListenerKind.PEER,
                 new KafkaListener(
-                        vertx, name, ListenerKind.PEER, settings, peerConnections, apis(), metrics.requests()));
+                        vertx,
+                        address.name(),
+                        ListenerKind.PEER,
+                        address.security(),
+                        settings,
+                        peerConnections,
+                        apis(),
+                        metrics.requests()));
     }
 
     /** Has {@code trace} hear of requests from now on. */

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.replication.FetcherLimits;
+import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
@@ -63,7 +64,11 @@ public final class RunningBroker {
      *
      * @param name of the listener, as registered
      */
-    public record Address(String name, String host, int port) {}
+    public record Address(String name, String host, int port, ListenerSecurity security) {
+        public Address(String name, String host, int port) {
+            this(name, host, port, ListenerSecurity.PLAINTEXT);
+        }
+    }
 
     private final List<AutoCloseable> threads = new ArrayList<>();
     private final List<KafkaListener> listeners = new ArrayList<>();
@@ -149,7 +154,7 @@ public final class RunningBroker {
         // Others may connect as soon as the registration tells them where, and take a refusal for the end of this
         // process.
         for (Address peer : peers) {
-            open(broker.peerListener(vertx, peer.name(), peer.host(), peer.port()));
+            open(broker.peerListener(vertx, peer));
         }
         if (!peers.isEmpty()) {
             broker.startReplication(
@@ -162,7 +167,7 @@ public final class RunningBroker {
         watch.start();
         List<KafkaListener> toClients = new ArrayList<>();
         for (Address client : clients) {
-            toClients.add(open(broker.listener(vertx, client.name(), client.host(), client.port())));
+            toClients.add(open(broker.listener(vertx, client)));
         }
         IsolationMonitor watching = new IsolationMonitor(
                 broker::shouldDisconnectClients, () -> disconnectClients(toClients), ports.scheduler());

@@ -171,7 +171,7 @@ public final class BrokerInProcess implements AutoCloseable {
         metadata.start();
         Wait.result(broker.awaitServed(membership.registered().version()));
         Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
-        listener = broker.listener(vertx, "client", "127.0.0.1", port);
+        listener = broker.listener(vertx, new RunningBroker.Address("client", "127.0.0.1", port));
         clientReservation.close();
         Wait.result(listener.start());
     }
@@ -212,7 +212,7 @@ public final class BrokerInProcess implements AutoCloseable {
     }
 
     private int openPeerListener(int wanted) {
-        peerListener = broker.peerListener(vertx, "peer", "127.0.0.1", wanted);
+        peerListener = broker.peerListener(vertx, new RunningBroker.Address("peer", "127.0.0.1", wanted));
         return Wait.result(peerListener.start());
     }
 

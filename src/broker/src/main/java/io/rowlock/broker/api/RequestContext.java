@@ -1,5 +1,6 @@
 package io.rowlock.broker.api;
 
+import io.rowlock.broker.security.Principal;
 import io.rowlock.ports.Scheduler;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
@@ -17,6 +18,11 @@ public interface RequestContext extends Executor {
     /** As the client names itself, or null. */
     @Nullable
     String clientId();
+
+    /** The identity that the connection has authenticated as. */
+    default Principal principal() {
+        return Principal.ANONYMOUS;
+    }
 
     /** Whether to measure where the time of this request goes: that of some tells as much as that of all. */
     default boolean isTimed() {

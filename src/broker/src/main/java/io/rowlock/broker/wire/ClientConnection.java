@@ -8,6 +8,8 @@ import io.rowlock.broker.api.ApiVersionsHandler;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.api.produce.ProduceOverhead;
+import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.Principal;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.net.server.RequestHandler;
@@ -44,23 +46,27 @@ final class ClientConnection implements RequestHandler {
     private final ServerConnection connection;
     private final String listener;
     private final ListenerKind kind;
+    private final ListenerSecurity security;
     private final ApiTable apis;
     private final RequestMetrics metrics;
     private final BoundedLog log;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
     private final List<Runnable> closeActions = new ArrayList<>();
+    private Principal principal = Principal.ANONYMOUS;
     private boolean closed;
 
     ClientConnection(
             ServerConnection connection,
             String listener,
             ListenerKind kind,
+            ListenerSecurity security,
             ApiTable apis,
             RequestMetrics figures,
             BoundedLog log) {
         this.connection = connection;
         this.listener = listener;
         this.kind = kind;
+        this.security = security;
         this.apis = apis;
         this.metrics = figures;
         this.log = log;
@@ -141,6 +147,19 @@ final class ClientConnection implements RequestHandler {
 
     String listener() {
         return listener;
+    }
+
+    ListenerSecurity security() {
+        return security;
+    }
+
+    Principal principal() {
+        return principal;
+    }
+
+    /** Sets the principal of all later requests. */
+    void authenticated(Principal identity) {
+        principal = identity;
     }
 
     <T> T attachment(Class<T> type, Supplier<T> create) {

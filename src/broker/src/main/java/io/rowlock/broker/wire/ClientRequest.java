@@ -3,6 +3,7 @@ package io.rowlock.broker.wire;
 import io.netty.buffer.ByteBufAllocator;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.ServedApi;
+import io.rowlock.broker.security.Principal;
 import io.rowlock.net.Response;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.ports.Scheduler;
@@ -22,6 +23,7 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     private final Exchange exchange;
     private final ServedApi api;
     private final RequestHeader header;
+    private final Principal principal;
     private final short responseVersion;
     private final RequestMetrics.Api metrics;
     private final long receivedAtNanos;
@@ -41,6 +43,7 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
         this.exchange = exchange;
         this.api = api;
         this.header = header;
+        this.principal = connection.principal();
         this.responseVersion = responseVersion;
         this.metrics = figures;
         this.receivedAtNanos = figures.onRequest(header.correlationId());
@@ -108,6 +111,11 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     @Override
     public @Nullable String clientId() {
         return header.clientId();
+    }
+
+    @Override
+    public Principal principal() {
+        return principal;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.rowlock.broker.wire;
 
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.server.TcpServer;
 import io.vertx.core.Vertx;
@@ -21,6 +22,7 @@ public final class KafkaListener {
             Vertx vertx,
             String name,
             ListenerKind kind,
+            ListenerSecurity security,
             TcpServer.Settings settings,
             ConnectionResources shared,
             ApiTable apis,
@@ -29,7 +31,7 @@ public final class KafkaListener {
                 vertx,
                 settings,
                 shared,
-                connection -> new ClientConnection(connection, name, kind, apis, figures, shared.log()));
+                connection -> new ClientConnection(connection, name, kind, security, apis, figures, shared.log()));
     }
 
     /**

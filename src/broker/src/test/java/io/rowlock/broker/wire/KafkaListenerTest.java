@@ -11,6 +11,7 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
@@ -118,6 +119,7 @@ class KafkaListenerTest {
                 vertx,
                 "client",
                 ListenerKind.CLIENT,
+                ListenerSecurity.PLAINTEXT,
                 new TcpServer.Settings("127.0.0.1", onPort, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
                 apis,
@@ -458,6 +460,7 @@ class KafkaListenerTest {
                 elsewhere,
                 "client",
                 ListenerKind.CLIENT,
+                ListenerSecurity.PLAINTEXT,
                 new TcpServer.Settings("127.0.0.1", port, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
                 new ApiTable.Builder().build(CLUSTER, NODE, () -> MetadataImage.EMPTY),

@@ -11,6 +11,7 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
@@ -47,6 +48,7 @@ class RequestMetricsTest {
                 vertx,
                 "client",
                 ListenerKind.CLIENT,
+                ListenerSecurity.PLAINTEXT,
                 new TcpServer.Settings("127.0.0.1", 0, 1, 100, 128),
                 new ConnectionResources(
                         ConnectionLimits.defaults(), new MemoryBudget(1 << 22), PooledByteBufAllocator.DEFAULT, log),

@@ -4,7 +4,10 @@ package io.rowlock.broker.cluster.feature;
 public enum Feature {
 
     /** Level 1 stores the topic configs that have no effect. Release d81aebf stops serving a topic that has one. */
-    TOPIC_CONFIGS("rowlock.topic.config.version", 1);
+    TOPIC_CONFIGS("rowlock.topic.config.version", 1),
+
+    /** Level 1 allows secured listeners, users, ACLs and quotas, and makes nodes authenticate each other. */
+    SECURITY("rowlock.security.version", 1);
 
     private final String featureName;
     private final int maxLevel;
