@@ -117,6 +117,19 @@ class ArchitectureTest {
     static final ArchRule modulesFormNoCircle =
             slices().matching("io.rowlock.(*)..").should().beFreeOfCycles();
 
+    @ArchTest
+    static final ArchRule logPackagesAreFreeOfCycles =
+            slices().matching("io.rowlock.log.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule logInternalsStayInTheLogModule = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.rowlock.log..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("io\\.rowlock\\.log\\.(index\\..*|recovery\\..*|.*\\.(Active)?Segment|.*\\.SegmentFile)")
+            .because("they are public only so that the packages of the log can share them");
+
     private static DescribedPredicate<JavaAccess<?>> touchesTheMachine() {
         return DescribedPredicate.describe("touches the machine's clocks, chance, files or threads", access -> {
             JavaClass owner = access.getTargetOwner();
