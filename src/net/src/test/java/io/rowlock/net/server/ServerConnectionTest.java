@@ -288,6 +288,7 @@ class ServerConnectionTest {
     void aFrameThatOverdrawsTheBudgetMustArriveInTime() {
         budget = new MemoryBudget(100);
         EmbeddedChannel channel = connect(ConnectionLimits.defaults().withReceiveBytes(1024));
+        channel.freezeTime();
         channel.writeInbound(received(Unpooled.buffer().writeInt(2000).writeZero(996)));
         channel.runPendingTasks();
         assertThat(channel.config().isAutoRead()).isTrue();
