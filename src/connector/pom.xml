@@ -29,7 +29,7 @@
       <artifactId>mutiny-reactive-streams-operators</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Whoever runs a connector has these, in versions that go together. -->
+    <!-- The application provides these, in matching versions. -->
     <dependency>
       <groupId>jakarta.enterprise</groupId>
       <artifactId>jakarta.enterprise.cdi-api</artifactId>
@@ -40,7 +40,7 @@
       <artifactId>microprofile-config-api</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Needed for payloads that are JSON of the application's classes, and not without them. -->
+    <!-- Needed only for JSON payloads of the application's classes. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -104,7 +104,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
-          <!-- From the attributes to the classes that read them. By itself, because javac warns of the processor's age. -->
+          <!-- Generates the configuration classes. A separate step, because javac warns of the processor's old source version. -->
           <execution>
             <id>attributes</id>
             <phase>generate-sources</phase>
@@ -116,7 +116,7 @@
               <!-- The next compilation clears its own directory first. -->
               <generatedSourcesDirectory>${project.build.directory}/generated-sources/attributes</generatedSourcesDirectory>
               <includes>
-                <include>io/rowlock/connector/Rowlock.java</include>
+                <include>io/rowlock/connector/config/ConnectorAttributes.java</include>
               </includes>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override">

@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-example-shop</artifactId>
   <name>Rowlock :: example :: shop</name>
-  <description>Takes orders over HTTP, writes them to a topic, and shows what became of them</description>
+  <description>Takes orders over HTTP, writes them to a topic, and shows their status</description>
 
   <dependencies>
     <dependency>

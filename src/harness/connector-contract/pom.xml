@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-connector-contract</artifactId>
   <name>Rowlock :: connector contract</name>
-  <description>The connector held against SmallRye's for Kafka; tests alone</description>
+  <description>Contract tests that run on both this connector and SmallRye's Kafka connector</description>
 
   <properties>
     <test.forks>3</test.forks>

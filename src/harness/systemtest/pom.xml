@@ -77,6 +77,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The PostgreSQL of a cluster under test, started by the node's own code, but not inside a node. -->
     <dependency>
       <groupId>io.zonky.test.postgres</groupId>

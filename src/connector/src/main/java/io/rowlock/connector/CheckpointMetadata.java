@@ -1,118 +1,91 @@
 package io.rowlock.connector;
 
 import io.rowlock.client.TopicPartition;
-import io.rowlock.connector.commit.CheckpointedPartition;
+import io.rowlock.connector.commit.CheckpointEntry;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With {@code commit-strategy=checkpoint}, what the application has made of a partition until a message, and what that is with it: a sum, the
- * latest by key, or whatever follows from the records in their order. A state is a value: {@link #transform} returns another one, and does not
- * change the one that it gets. Messages have to be processed one after the other, as they are unless a method asks for something else.
+ * Gives access to the state of a message's partition, with {@code commit-strategy=checkpoint}. The state is any value
+ * that follows from the partition's records in order, such as a sum or the latest value by key.
+ *
+ * <p>Treat a state as immutable: {@link #transform} must return a new one. Messages must be processed one at a time,
+ * which is the default.
  */
 public final class CheckpointMetadata<S> {
 
-    private final CheckpointedPartition<S> partition;
-    private final long offset;
-    private volatile @Nullable S next;
-    private volatile boolean persists;
-    private volatile boolean isDone;
-    /** What the partition had when this message first asked, or said something; guarded by the partition, as the next one is. */
-    private @Nullable S before;
+    private final CheckpointEntry<S> entry;
 
-    private boolean isBegun;
-
-    public CheckpointMetadata(CheckpointedPartition<S> partition, long offset) {
-        this.partition = partition;
-        this.offset = offset;
+    CheckpointMetadata(CheckpointEntry<S> entry) {
+        this.entry = entry;
     }
 
     /**
-     * That of a message.
+     * Returns the checkpoint metadata of a message.
      *
-     * @param <S> what {@code checkpoint.state-type} names
-     * @throws IllegalArgumentException if the message comes from a channel with another strategy
+     * @param <S> the class that {@code checkpoint.state-type} names
+     * @throws IllegalArgumentException if the message's channel uses another commit strategy
      */
     @SuppressWarnings("unchecked")
     public static <S> CheckpointMetadata<S> fromMessage(Message<?> message) {
         return message.getMetadata(CheckpointMetadata.class)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "the message comes from no channel with commit-strategy=checkpoint"));
+                        "the message has no CheckpointMetadata. Set commit-strategy=checkpoint on its channel"));
     }
 
     public TopicPartition getTopicPartition() {
-        return partition.id();
+        return entry.topicPartition();
     }
 
     public long getRecordOffset() {
-        return offset;
+        return entry.offset();
     }
 
-    /** What the messages before this one led to, whatever this one has said already; null if there is no state yet. */
+    /** Returns the state before this message, or null if there is none yet. {@link #setNext} does not change it. */
     public @Nullable S getCurrent() {
-        synchronized (partition) {
-            if (!isBegun) {
-                isBegun = true;
-                before = partition.latest();
-            }
-            return before;
-        }
+        return entry.current();
     }
 
-    /** What this message led to; null if that was not said. */
+    /** Returns the state after this message, or null if it was not set. */
     public @Nullable S getNext() {
-        return next;
+        return entry.next();
     }
 
-    /** Says what this message leads to; it counts once the message is acknowledged, and not at all if it fails. The last time counts. */
+    /**
+     * Sets the state after this message, and returns it. It takes effect when the message is acknowledged, and is
+     * discarded if the message fails. The last call wins.
+     */
     public S setNext(S state) {
         return setNext(state, false);
     }
 
-    /** @param persistOnAck whether this is kept with the acknowledgment, which then waits for it, and not some time later */
+    /**
+     * Like {@link #setNext(Object)}.
+     *
+     * @param persistOnAck true to save the state before the acknowledgment completes, false to save it periodically
+     */
     public S setNext(S state, boolean persistOnAck) {
-        synchronized (partition) {
-            getCurrent();
-            next = state;
-            persists = persistOnAck;
-            partition.setLatest(state);
-        }
+        entry.setNext(state, persistOnAck);
         return state;
     }
 
-    /** {@link #setNext} with what {@code change} makes of the current state, or of the initial one. */
+    /**
+     * Applies {@code change} to the current state, or to {@code initial} if there is none, and sets the result as the
+     * next state.
+     */
     public S transform(Supplier<S> initial, UnaryOperator<S> change) {
         return transform(initial, change, false);
     }
 
-    /** @param persistOnAck as for {@link #setNext(Object, boolean)} */
+    /**
+     * Like {@link #transform(Supplier, UnaryOperator)}.
+     *
+     * @param persistOnAck see {@link #setNext(Object, boolean)}
+     */
     public S transform(Supplier<S> initial, UnaryOperator<S> change, boolean persistOnAck) {
         S current = getCurrent();
         return setNext(change.apply(current == null ? initial.get() : current), persistOnAck);
-    }
-
-    /** The message has failed: it leads to nothing. */
-    public void forget() {
-        synchronized (partition) {
-            if (next != null) {
-                next = null;
-                partition.setLatest(before);
-            }
-        }
-    }
-
-    public boolean isDone() {
-        return isDone;
-    }
-
-    public void done() {
-        isDone = true;
-    }
-
-    /** Whether somebody waits for this to be kept. */
-    public boolean persists() {
-        return persists;
     }
 }

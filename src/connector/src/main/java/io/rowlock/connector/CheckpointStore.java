@@ -7,50 +7,56 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where {@code commit-strategy=checkpoint} keeps how far a group is in its partitions, and what the application has made of them until then.
- * The members of a group may each have a store of their own, but all must find the same in it. Thread-safe, never blocks.
+ * Stores the offset and the application's state of each partition, for {@code commit-strategy=checkpoint}. Each member
+ * of a group may have its own instance, but all instances must see the same data. Implementations must be thread-safe
+ * and must not block.
  */
 public interface CheckpointStore {
 
-    /** A bean with an {@code @Identifier}, which is the value of {@code checkpoint.state-store}. */
+    /**
+     * Creates stores. Implement it as a bean, and set {@code checkpoint.state-store} to the bean's {@code @Identifier}.
+     */
     @FunctionalInterface
     interface Factory {
 
         /**
          * Called once for each consumer of a channel.
          *
-         * @param attributes of the channel, as far as they are set
-         * @throws IllegalArgumentException if an attribute cannot be so; the application does not start then
+         * @param attributes the channel's attributes that are set
+         * @throws IllegalArgumentException if an attribute is invalid, which fails the application's start
          */
         CheckpointStore create(String group, Map<String, String> attributes);
     }
 
-    /** A place in a partition, with the state that all records before it have led to. Immutable. */
+    /** An offset, and the state after all records before it. Immutable. */
     final class Checkpoint {
 
         private final long offset;
         private final byte @Nullable [] state;
 
-        /** @param state not copied, and not to be changed any more; null if there is none yet */
+        /** @param state null if there is no state yet. The array is not copied and must not be changed afterwards */
         public Checkpoint(long offset, byte @Nullable [] state) {
             this.offset = offset;
             this.state = state;
         }
 
-        /** That of the next record. */
+        /** Returns the offset of the next record to process. */
         public long offset() {
             return offset;
         }
 
-        /** As its type is written, which is JSON for classes of the application; null if there is none yet. */
+        /** Returns the serialized state, which is JSON for application classes, or null if there is no state yet. */
         public byte @Nullable [] state() {
             return state;
         }
     }
 
-    /** Partitions that have none are missing in the answer. What fails is tried again: nothing is read until it succeeds. */
+    /**
+     * Loads the checkpoints of partitions. The result omits partitions without a checkpoint. A failed load is retried,
+     * and the partitions stay paused until it succeeds.
+     */
     Uni<Map<TopicPartition, Checkpoint>> load(Set<TopicPartition> partitions);
 
-    /** Completes when they will be found also after a crash. One call comes after the other for the same partition. */
+    /** Saves checkpoints, and completes when they are durable. Calls for the same partition never overlap. */
     Uni<Void> save(Map<TopicPartition, Checkpoint> checkpoints);
 }

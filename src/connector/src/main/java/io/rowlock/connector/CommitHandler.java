@@ -8,48 +8,56 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A commit strategy of the application's own: decides what is committed of a channel's records, and when, and where if not with the group.
- * Everything but {@link #metadata} is called on the client's event loop, which must not be held up. As a {@link RebalanceListener} it hears
- * which partitions come and go, of those that go when nothing of them is in process any more.
+ * A custom commit strategy: decides which offsets are committed, when, and where.
+ *
+ * <p>All methods except {@link #metadata} run on the client's event loop and must not block. The
+ * {@link RebalanceListener} methods report assigned and revoked partitions. A revocation is reported after the channel
+ * has waited for the partition's records in process.
  */
 @FunctionalInterface
 public interface CommitHandler extends RebalanceListener {
 
-    /** A bean with an {@code @Identifier}, which is the value of {@code commit-strategy} then. */
+    /** Creates handlers. Implement it as a bean, and set {@code commit-strategy} to the bean's {@code @Identifier}. */
     @FunctionalInterface
     interface Factory {
 
         /**
-         * Called once for each consumer of a channel: more than once with {@code failure-strategy=delayed-retry-topic}.
+         * Called once for each consumer of a channel. A channel with {@code failure-strategy=delayed-retry-topic} has
+         * several consumers.
          *
-         * @param group for which the consumer commits
-         * @param attributes of the channel, as far as they are set
-         * @throws IllegalArgumentException if an attribute cannot be so; the application does not start then
+         * @param group the consumer's group id
+         * @param attributes the channel's attributes that are set
+         * @throws IllegalArgumentException if an attribute is invalid, which fails the application's start
          */
         CommitHandler create(String channel, String group, Map<String, String> attributes);
     }
 
     /**
-     * What the message of a record is to have with it as metadata. Called for one record after the other, before the application gets it, by
-     * another thread than the rest. A record for which this throws has failed.
+     * Returns metadata to add to a record's message. Called for one record at a time, before the application receives
+     * it, and on another thread than the other methods. If it throws, the record fails.
      */
     default List<Object> metadata(IncomingRecord record) {
         return List.of();
     }
 
     /**
-     * The application has acknowledged a record, or it has {@link #failed}. Records come in any order. The acknowledgment
-     * completes with this, and until then the record counts as in process. If this fails the channel ends, but for a {@link
-     * io.rowlock.client.NotAssignedException}: the next owner of the partition reads the record again.
+     * Called when the application acknowledges a record, and by default when a record has {@link #failed}. Records
+     * arrive in any order. The record stays in process, and its acknowledgment waits, until the result completes.
+     *
+     * <p>A failed result stops the channel. The exception is {@link io.rowlock.client.NotAssignedException}, after
+     * which the partition's next owner reads the record again.
      */
     Uni<Void> done(Consumer consumer, IncomingRecord record);
 
-    /** As {@link #done}, for a record that was not processed, and that the failure strategy has dealt with. */
+    /** Like {@link #done}, for a failed record that the failure strategy has handled. */
     default Uni<Void> failed(Consumer consumer, IncomingRecord record) {
         return done(consumer, record);
     }
 
-    /** Called every {@code auto.commit.interval.ms} while there are partitions, unless the last time is not over yet. */
+    /**
+     * Called every {@code auto.commit.interval.ms} while partitions are assigned, unless the previous call is still
+     * running.
+     */
     default Uni<Void> commitDue(Consumer consumer) {
         return Uni.createFrom().voidItem();
     }

@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record with its key and payload as a method wants them, and all that else is known of it. Methods of incoming channels take it, or with
- * {@code batch} {@link ConsumerRecords}; names are those of Kafka's class. Immutable, as far as key and value are.
+ * A consumed record with its deserialized key and value. A method of an incoming channel can take it as its parameter,
+ * or take {@link ConsumerRecords} with {@code batch=true}. The names follow Kafka's class. Immutable if the key and the
+ * value are.
  *
- * @param partition from 0 on
- * @param timestamp milliseconds since 1970 (UTC)
- * @param key null for a record without one
+ * @param partition the partition number, starting at 0
+ * @param timestamp milliseconds since the epoch
+ * @param key null if the record has no key
  * @param value null for a tombstone
  * @param headers in the order in which they were sent
  */

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The records of one message on channels with {@code batch}, for methods that ask where they come from; those of a partition are in the
- * order of their offsets. Immutable.
+ * The records of one message on a channel with {@code batch=true}. The records of each partition are in offset order.
+ * Immutable.
  */
 public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
 
     private final List<ConsumerRecord<K, V>> records;
 
-    /** For tests of such methods, too. */
+    /** Creates a batch, for example to test a method that takes one. */
     public ConsumerRecords(List<ConsumerRecord<K, V>> records) {
         this.records = List.copyOf(records);
     }
@@ -32,14 +32,14 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         return records.isEmpty();
     }
 
-    /** Those that have records here. */
+    /** Returns the partitions that have records in this batch. */
     public Set<TopicPartition> partitions() {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         records.forEach(record -> partitions.add(new TopicPartition(record.topic(), record.partition())));
         return partitions;
     }
 
-    /** Empty for a partition that has none here. */
+    /** Returns the records of one partition, or an empty list if this batch has none. */
     public List<ConsumerRecord<K, V>> records(TopicPartition partition) {
         return records.stream()
                 .filter(record -> record.partition() == partition.partition()

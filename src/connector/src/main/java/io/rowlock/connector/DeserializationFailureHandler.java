@@ -4,18 +4,20 @@ import io.rowlock.client.IncomingRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what a key or payload is that cannot be read. It is a bean with an {@code @Identifier}, which is the value of {@code
- * key-deserialization-failure-handler} or {@code value-deserialization-failure-handler}. Called where the read failed: on the channel's serde thread for a
- * deserializer of the application, otherwise on an event loop.
+ * Supplies a replacement for a key or payload that cannot be deserialized. Implement it as a bean, and set
+ * {@code key-deserialization-failure-handler} or {@code value-deserialization-failure-handler} to the bean's
+ * {@code @Identifier}.
+ *
+ * <p>It runs on the channel's serde thread if the channel has a custom deserializer, and otherwise on an event loop.
  */
 @FunctionalInterface
 public interface DeserializationFailureHandler<T> {
 
     /**
-     * What the application gets instead; null for no key, or no payload. If this throws, too, the record has failed.
+     * Returns the key or payload to deliver instead, which may be null. If this method throws, the record fails.
      *
-     * @param record as it came
-     * @param isKey whether its key was to be read, and not its payload
+     * @param record the record as it was fetched
+     * @param isKey true if the key failed, false if the payload failed
      */
     @Nullable
     T handle(IncomingRecord record, boolean isKey, RuntimeException reason);

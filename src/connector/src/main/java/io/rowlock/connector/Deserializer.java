@@ -3,19 +3,20 @@ package io.rowlock.connector;
 import java.util.Map;
 
 /**
- * Turns bytes into keys or payloads of a channel. {@code key.deserializer} and {@code value.deserializer} name the class, which has a
- * public constructor without arguments. Classes made for Kafka's interface of this name do as well. A deserializer that implements {@link AutoCloseable} is closed with its channel.
+ * Converts bytes to the keys or payloads of a channel. Set {@code key.deserializer} or {@code value.deserializer} to
+ * the class, which needs a public constructor without arguments. Implementations of Kafka's {@code Deserializer} work
+ * too. A deserializer that implements {@link AutoCloseable} is closed with its channel.
  */
 public interface Deserializer<T> {
 
-    /** Called once, before anything else, with all attributes of the channel. */
+    /** Called once, before any other method, with all attributes of the channel. */
     default void configure(Map<String, String> attributes, boolean isKey) {}
 
     /**
-     * Called by the channel's serde thread, so it may block. What it throws is treated as a failure of the application to process the
-     * record.
+     * Deserializes a key or payload. It runs on the channel's serde thread, so it may block. An exception counts as a
+     * failure to process the record.
      *
-     * @param bytes never those of a missing key or a tombstone
+     * @param bytes never null: the method is not called for a missing key or a tombstone
      */
     T deserialize(String topic, byte[] bytes);
 }

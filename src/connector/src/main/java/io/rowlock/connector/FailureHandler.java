@@ -5,32 +5,35 @@ import io.smallrye.mutiny.Uni;
 import java.util.Map;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 
-/** A failure strategy of the application's own: says what becomes of records that were not processed. Thread-safe. */
+/**
+ * A custom failure strategy: handles records that were nacked or could not be deserialized. Implementations must be
+ * thread-safe.
+ */
 @FunctionalInterface
 public interface FailureHandler {
 
-    /** A bean with an {@code @Identifier}, which is the value of {@code failure-strategy} then. */
+    /** Creates handlers. Implement it as a bean, and set {@code failure-strategy} to the bean's {@code @Identifier}. */
     @FunctionalInterface
     interface Factory {
 
         /**
          * Called once for each channel.
          *
-         * @param attributes of the channel, as far as they are set
-         * @throws IllegalArgumentException if an attribute cannot be so; the application does not start then
+         * @param attributes the channel's attributes that are set
+         * @throws IllegalArgumentException if an attribute is invalid, which fails the application's start
          */
         FailureHandler create(String channel, Map<String, String> attributes);
     }
 
     /**
-     * A record was not processed, or could not be read. Completes when it is done with, which counts as if it was acknowledged. Fails if it
-     * is not: then the channel ends.
+     * Handles a failed record. If the result completes, the record counts as acknowledged. If the result fails, the
+     * channel stops.
      *
-     * @param metadata what the application said with the nack
+     * @param metadata the metadata that the application passed to the nack
      */
     Uni<Void> handle(IncomingRecord record, Throwable reason, Metadata metadata);
 
-    /** The channel ends, and nothing fails any more. */
+    /** Called when the channel closes. {@link #handle} is not called afterwards. */
     default Uni<Void> close() {
         return Uni.createFrom().voidItem();
     }

@@ -1,6 +1,10 @@
 package io.rowlock.connector;
 
+import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
+import io.rowlock.connector.commit.CheckpointEntry;
+import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.providers.MetadataInjectableMessage;
 import io.smallrye.reactive.messaging.providers.locals.ContextAwareMessage;
@@ -12,15 +16,19 @@ import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/** A record as a message. Thread-safe. */
+/** The message that an incoming channel emits for one record. Thread-safe. */
 public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, MetadataInjectableMessage<T> {
+
+    static {
+        ApiAccess.register(new Access());
+    }
 
     private final IncomingKafkaRecordMetadata<K, T> source;
     private final Function<Metadata, CompletionStage<Void>> ack;
     private final BiFunction<Throwable, Metadata, CompletionStage<Void>> nack;
     private volatile Metadata metadata;
 
-    public IncomingKafkaRecord(
+    IncomingKafkaRecord(
             IncomingKafkaRecordMetadata<K, T> source,
             Metadata metadata,
             Function<Metadata, CompletionStage<Void>> ack,
@@ -31,18 +39,7 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
         this.nack = nack;
     }
 
-    /** The same record, with others who hear what becomes of it. */
-    public IncomingKafkaRecord<K, T> answeredBy(
-            Function<Metadata, CompletionStage<Void>> newAck,
-            BiFunction<Throwable, Metadata, CompletionStage<Void>> newNack) {
-        return new IncomingKafkaRecord<>(source, metadata, newAck, newNack);
-    }
-
-    public IncomingKafkaRecordMetadata<K, T> source() {
-        return source;
-    }
-
-    /** Null for a tombstone. */
+    /** Returns the record's value, or null for a tombstone. */
     @Override
     public @Nullable T getPayload() {
         return source.getRecord().value();
@@ -79,16 +76,16 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
 
     @Override
     public Function<Metadata, CompletionStage<Void>> getAckWithMetadata() {
-        return with -> here(ack.apply(with));
+        return with -> onMessageContext(ack.apply(with));
     }
 
     @Override
     public BiFunction<Throwable, Metadata, CompletionStage<Void>> getNackWithMetadata() {
-        return (reason, with) -> here(nack.apply(reason, with));
+        return (reason, with) -> onMessageContext(nack.apply(reason, with));
     }
 
-    /** The application goes on where it was, and not on the client's event loop. */
-    private CompletionStage<Void> here(CompletionStage<Void> outcome) {
+    /** Completes on the message's context, so that the application does not continue on the client's event loop. */
+    private CompletionStage<Void> onMessageContext(CompletionStage<Void> outcome) {
         return outcome.toCompletableFuture().isDone()
                 ? outcome
                 : Uni.createFrom()
@@ -100,5 +97,55 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
     @Override
     public synchronized void injectMetadata(Object further) {
         metadata = metadata.with(further);
+    }
+
+    /** Lets the connector's other packages use the package-private members of the API. */
+    private static final class Access extends ApiAccess {
+
+        @Override
+        public <K, T> IncomingKafkaRecord<K, T> message(
+                IncomingKafkaRecordMetadata<K, T> source,
+                Metadata metadata,
+                Function<Metadata, CompletionStage<Void>> ack,
+                BiFunction<Throwable, Metadata, CompletionStage<Void>> nack) {
+            return new IncomingKafkaRecord<>(source, metadata, ack, nack);
+        }
+
+        @Override
+        public <K, T> IncomingKafkaRecordMetadata<K, T> recordMetadata(
+                IncomingRecord record, String channel, RecordDecoder decoder, @Nullable K key, @Nullable T value) {
+            return new IncomingKafkaRecordMetadata<>(record, channel, decoder, key, value);
+        }
+
+        @Override
+        public <K, T> IncomingKafkaRecordBatchMetadata<K, T> batchMetadata(
+                List<IncomingKafkaRecordMetadata<K, T>> records) {
+            return new IncomingKafkaRecordBatchMetadata<>(records);
+        }
+
+        @Override
+        public <S> CheckpointMetadata<S> checkpointMetadata(CheckpointEntry<S> entry) {
+            return new CheckpointMetadata<>(entry);
+        }
+
+        @Override
+        public SerializationException serializationException(String message, @Nullable Throwable cause) {
+            return new SerializationException(message, cause);
+        }
+
+        @Override
+        public <K, T> IncomingKafkaRecordMetadata<K, T> metadataOf(IncomingKafkaRecord<K, T> message) {
+            return message.source;
+        }
+
+        @Override
+        public IncomingRecord recordOf(IncomingKafkaRecordMetadata<?, ?> metadata) {
+            return metadata.source();
+        }
+
+        @Override
+        public RecordDecoder decoderOf(IncomingKafkaRecordMetadata<?, ?> metadata) {
+            return metadata.decoder();
+        }
     }
 }

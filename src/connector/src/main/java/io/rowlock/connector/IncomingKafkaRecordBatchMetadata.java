@@ -2,12 +2,12 @@ package io.rowlock.connector;
 
 import java.util.List;
 
-/** Where the records of a message with several of them come from, in the order of its payload. Immutable. */
+/** Metadata of a batch message: one entry for each record, in the order of the payload list. Immutable. */
 public final class IncomingKafkaRecordBatchMetadata<K, T> {
 
     private final List<IncomingKafkaRecordMetadata<K, T>> records;
 
-    public IncomingKafkaRecordBatchMetadata(List<IncomingKafkaRecordMetadata<K, T>> records) {
+    IncomingKafkaRecordBatchMetadata(List<IncomingKafkaRecordMetadata<K, T>> records) {
         this.records = List.copyOf(records);
     }
 

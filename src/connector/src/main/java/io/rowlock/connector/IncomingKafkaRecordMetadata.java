@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a message comes from. Immutable. */
+/**
+ * Metadata of an incoming message: the topic, partition, offset, key, timestamp and headers of its record. Immutable.
+ */
 public final class IncomingKafkaRecordMetadata<K, T> {
 
     private final IncomingRecord source;
@@ -17,7 +19,7 @@ public final class IncomingKafkaRecordMetadata<K, T> {
     private final @Nullable K key;
     private final @Nullable T value;
 
-    public IncomingKafkaRecordMetadata(
+    IncomingKafkaRecordMetadata(
             IncomingRecord source, String channel, RecordDecoder decoder, @Nullable K key, @Nullable T value) {
         this.source = source;
         this.channel = channel;
@@ -38,12 +40,14 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         return source.offset();
     }
 
-    /** As {@code key.deserializer} has it, whatever the message was converted to. */
+    /** Returns the key as {@code key.deserializer} read it, regardless of later conversions of the message. */
     public @Nullable K getKey() {
         return key;
     }
 
-    /** Key and payload as the deserializers have them, whatever the message was converted to. */
+    /**
+     * Returns the key and the payload as the deserializers read them, regardless of later conversions of the message.
+     */
     public Record<K, T> getRecord() {
         return Record.of(key, value);
     }
@@ -56,7 +60,9 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         return source.headers();
     }
 
-    /** The content of the last header of this name as text (UTF-8); null if there is none, or none in it. */
+    /**
+     * Returns the value of the last header with this name as UTF-8 text, or null if the header or its value is missing.
+     */
     public @Nullable String getHeader(String name) {
         String text = null;
         for (RecordHeader header : getHeaders()) {
@@ -71,12 +77,11 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         return channel;
     }
 
-    /** As it is kept. */
-    public IncomingRecord source() {
+    IncomingRecord source() {
         return source;
     }
 
-    public RecordDecoder decoder() {
+    RecordDecoder decoder() {
         return decoder;
     }
 }

@@ -6,30 +6,38 @@ import io.smallrye.reactive.messaging.EmitterType;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
- * Asks by a topic, and gets the answers by another: injected for a channel with {@code @Channel}, as an emitter is. Each request has headers
- * that say where to answer, by which outgoing channels of either connector find their way. Thread-safe, never blocks.
+ * Sends requests to one topic and receives their replies from another. Inject it with {@code @Channel}, like an
+ * emitter.
  *
- * @param <Q> the payload of requests
- * @param <A> the payload of answers, which is read as this type has it
+ * <p>Each request carries headers with the reply topic and a correlation id. Outgoing channels of this connector and of
+ * SmallRye's Kafka connector route replies by these headers. Thread-safe and non-blocking.
+ *
+ * @param <Q> the payload type of requests
+ * @param <A> the payload type of replies, which also selects how they are deserialized
  */
 public interface KafkaRequestReply<Q, A> extends EmitterType {
 
     /**
-     * Sends a request. Completes with the first answer; fails if the request is not written, if there is no answer within {@code
-     * reply.timeout} ({@link io.smallrye.mutiny.TimeoutException}), or if that cannot be read. Whoever asks on an event loop of Vert.x gets
-     * the answer there.
+     * Sends a request, and completes with the first reply. A caller on a Vert.x event loop receives the reply on that
+     * event loop.
+     *
+     * <p>Fails if the request cannot be written or the reply cannot be deserialized. Fails with
+     * {@link io.smallrye.mutiny.TimeoutException} if no reply arrives within {@code reply.timeout}.
      */
     Uni<A> request(Q request);
 
-    /** The same with a message: the answer has its {@link io.rowlock.client.IncomingRecord} as metadata. */
+    /**
+     * Like {@link #request(Object)}, with messages. The reply has its {@link io.rowlock.client.IncomingRecord} as
+     * metadata.
+     */
     Uni<Message<A>> request(Message<Q> request);
 
     /**
-     * All answers to one request, until the subscriber cancels. Fails as {@link #request(Object)} does, also if the next one takes longer than
-     * {@code reply.timeout}, or is null.
+     * Sends a request, and emits all its replies until the subscriber cancels. Fails like {@link #request(Object)}, and
+     * also if a reply is null or the next reply takes longer than {@code reply.timeout}.
      */
     Multi<A> requestMulti(Q request);
 
-    /** The same with messages. */
+    /** Like {@link #requestMulti(Object)}, with messages. */
     Multi<Message<A>> requestMulti(Message<Q> request);
 }

@@ -1,7 +1,7 @@
 package io.rowlock.connector;
 
-import io.rowlock.connector.converter.PayloadConverter;
 import io.rowlock.connector.converter.RecordConverter;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -12,8 +12,9 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets methods take a {@code KeyedMulti<K, V>}: a stream for each key, of the payloads that have it, both as the method's types say (payloads by way of {@link PayloadConverter}). An
- * application may choose it by {@code @Keyed}, or have an extractor of its own go first. Thread-safe.
+ * Lets a method take a {@code KeyedMulti<K, V>}: one stream of payloads for each record key. Keys and payloads are
+ * deserialized as the types in the method's signature. An application can select this extractor with {@code @Keyed}, or
+ * give its own extractor a higher priority. Thread-safe.
  */
 @ApplicationScoped
 public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
@@ -29,12 +30,15 @@ public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
         return Objects.requireNonNull(reader);
     }
 
-    /** A key that no deserializer has read yet can be read as any type; payloads come as the method wants them. */
+    /**
+     * Accepts any key type if the channel has no key deserializer. The payload is already converted to the method's
+     * type.
+     */
     @Override
     public boolean canExtract(Message<?> first, Type keyType, Type valueType) {
         IncomingKafkaRecordMetadata<?, ?> source = source(first);
         return source != null
-                && (source.decoder().defersKeys() || fits(source.getKey(), keyType))
+                && (ApiAccess.get().decoderOf(source).defersKeys() || fits(source.getKey(), keyType))
                 && fits(first.getPayload(), valueType);
     }
 
@@ -48,8 +52,10 @@ public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
     }
 
     /**
-     * @throws SerializationException if the key is something else. Only that record has failed then, as {@link KeyedMultiConverter} asks first; but a
-     *     {@code KeyedMulti<K, Message<V>>} ends, since nobody knows before what it wants
+     * Returns the record's key as {@code keyType}.
+     *
+     * @throws SerializationException if the key cannot be deserialized. Normally only that record fails. A
+     *     {@code KeyedMulti<K, Message<V>>} fails as a whole, because the connector cannot check its keys in advance
      */
     @Override
     public @Nullable Object extractKey(Message<?> message, Type keyType) {

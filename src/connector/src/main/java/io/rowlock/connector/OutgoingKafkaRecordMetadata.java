@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a message says of its record; it goes before what the channel's attributes say. Immutable. */
+/**
+ * Metadata that sets the topic, key, partition, timestamp or headers of an outgoing message's record. It overrides the
+ * channel's attributes. Immutable.
+ */
 public final class OutgoingKafkaRecordMetadata<K> {
 
     private final @Nullable String topic;
@@ -28,7 +31,7 @@ public final class OutgoingKafkaRecordMetadata<K> {
         return new Builder<>();
     }
 
-    /** A builder that has all of {@code other}. */
+    /** Returns a builder with all values of {@code other}. */
     public static <K> Builder<K> from(OutgoingKafkaRecordMetadata<K> other) {
         Builder<K> builder = new Builder<>();
         builder.topic = other.topic;
@@ -38,22 +41,22 @@ public final class OutgoingKafkaRecordMetadata<K> {
         return builder.withHeaders(other.headers);
     }
 
-    /** Null for the channel's. */
+    /** Returns the topic, or null to use the channel's topic. */
     public @Nullable String getTopic() {
         return topic;
     }
 
-    /** Null for that of the payload, if it is a {@link Record}, or the channel's. */
+    /** Returns the key, or null to use the key of a {@link Record} payload or else the channel's key. */
     public @Nullable K getKey() {
         return key;
     }
 
-    /** -1 for the channel's, or what follows from the key. */
+    /** Returns the partition, or -1 to use the channel's partition or else to partition by key. */
     public int getPartition() {
         return partition;
     }
 
-    /** Null for the time at which the record is sent. */
+    /** Returns the timestamp, or null to use the time of sending. */
     public @Nullable Instant getTimestamp() {
         return timestamp;
     }
@@ -62,7 +65,7 @@ public final class OutgoingKafkaRecordMetadata<K> {
         return headers;
     }
 
-    /** Not thread-safe. */
+    /** Builds an {@link OutgoingKafkaRecordMetadata}. Not thread-safe. */
     public static final class Builder<K> {
 
         private @Nullable String topic;
@@ -88,13 +91,13 @@ public final class OutgoingKafkaRecordMetadata<K> {
             return this;
         }
 
-        /** Kept to the millisecond. */
+        /** Sets the timestamp, which is stored with millisecond precision. */
         public Builder<K> withTimestamp(Instant time) {
             timestamp = time;
             return this;
         }
 
-        /** Instead of those that were given before. */
+        /** Replaces all headers that were set before. */
         public Builder<K> withHeaders(List<RecordHeader> all) {
             headers.clear();
             headers.addAll(all);

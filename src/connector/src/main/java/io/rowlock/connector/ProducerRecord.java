@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payload that says all of its record, whatever its message and the channel say; only headers of the message are added to its own. Names are those of Kafka's class. Immutable, as far as
- * key and value are.
+ * A payload that specifies its whole record. It overrides the message's metadata and the channel's attributes, except
+ * that the metadata's headers are appended. The names follow Kafka's class. Immutable if the key and the value are.
  *
- * @param partition from 0 on; null to have it follow from the key
- * @param timestamp milliseconds since 1970 (UTC); null for the time of sending
- * @param key null for a record without one
+ * @param partition the partition number, or null to partition by key
+ * @param timestamp milliseconds since the epoch, or null for the time of sending
+ * @param key null for a record without a key
  * @param value null for a tombstone
  */
 public record ProducerRecord<K, V>(
@@ -25,7 +25,7 @@ public record ProducerRecord<K, V>(
         headers = List.copyOf(headers);
     }
 
-    /** One whose partition follows from its key. */
+    /** Creates a record that is partitioned by its key. */
     public ProducerRecord(String topic, @Nullable K key, @Nullable V value) {
         this(topic, null, null, key, value, List.of());
     }

@@ -3,12 +3,12 @@ package io.rowlock.connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payload with the key of its record: methods of channels take and return it.
+ * A key and a payload. Methods of incoming channels can take it, and methods of outgoing channels can return it.
  *
- * @param key null for a record without one
+ * @param key null for a record without a key
  * @param value null for a tombstone
  */
-@SuppressWarnings("JavaLangClash") // The name that applications know.
+@SuppressWarnings("JavaLangClash") // SmallRye's connector uses this name.
 public record Record<K, V>(@Nullable K key, @Nullable V value) {
 
     public static <K, V> Record<K, V> of(@Nullable K key, @Nullable V value) {

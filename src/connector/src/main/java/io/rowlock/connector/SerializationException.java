@@ -2,12 +2,12 @@ package io.rowlock.connector;
 
 import org.jspecify.annotations.Nullable;
 
-/** A key or payload cannot be written as, or read from, the bytes of a record; the message says what was expected. */
+/** Thrown when a key or payload cannot be serialized or deserialized. The message names the expected format. */
 public final class SerializationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public SerializationException(String message, @Nullable Throwable cause) {
+    SerializationException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

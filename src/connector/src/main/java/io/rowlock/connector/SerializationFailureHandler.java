@@ -3,16 +3,18 @@ package io.rowlock.connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how a key or payload is written whose serializer fails. It is a bean with an {@code @Identifier}, which is the value of {@code
- * key-serialization-failure-handler} or {@code value-serialization-failure-handler}. Called by one thread at a time for each channel.
+ * Supplies the bytes for a key or payload whose serializer failed. Implement it as a bean, and set
+ * {@code key-serialization-failure-handler} or {@code value-serialization-failure-handler} to the bean's
+ * {@code @Identifier}. Each channel calls it from one thread at a time.
  */
 @FunctionalInterface
 public interface SerializationFailureHandler<T> {
 
     /**
-     * What is written instead; null for no key, or a tombstone. If this throws, too, the message is nacked.
+     * Returns the bytes to write instead, or null for no key or a tombstone. If this method throws, the message is
+     * nacked.
      *
-     * @param isKey whether {@code value} is a key, and not a payload
+     * @param isKey true if {@code value} is a key, false if it is a payload
      */
     byte @Nullable [] handle(String topic, boolean isKey, T value, RuntimeException reason);
 }

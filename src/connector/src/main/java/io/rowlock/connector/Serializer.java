@@ -3,18 +3,20 @@ package io.rowlock.connector;
 import java.util.Map;
 
 /**
- * Turns keys or payloads of a channel into bytes. {@code key.serializer} and {@code value.serializer} name the class, which has a
- * public constructor without arguments. Classes made for Kafka's interface of this name do as well. A serializer that implements {@link AutoCloseable} is closed with its channel.
+ * Converts the keys or payloads of a channel to bytes. Set {@code key.serializer} or {@code value.serializer} to the
+ * class, which needs a public constructor without arguments. Implementations of Kafka's {@code Serializer} work too. A
+ * serializer that implements {@link AutoCloseable} is closed with its channel.
  */
 public interface Serializer<T> {
 
-    /** Called once, before anything else, with all attributes of the channel. */
+    /** Called once, before any other method, with all attributes of the channel. */
     default void configure(Map<String, String> attributes, boolean isKey) {}
 
     /**
-     * Called by the channel's serde thread, so it may block. What it throws fails the message.
+     * Serializes a key or payload. It runs on the channel's serde thread, so it may block. An exception nacks the
+     * message.
      *
-     * @param value never null: a missing key and a tombstone need no bytes
+     * @param value never null: the method is not called for a missing key or a tombstone
      */
     byte[] serialize(String topic, T value);
 }

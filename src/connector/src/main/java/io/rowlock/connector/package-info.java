@@ -1,10 +1,9 @@
 /**
- * The connector {@code rowlock} for MicroProfile Reactive Messaging. What applications use is public here: {@link
- * io.rowlock.connector.Record}, the metadata of records that come and go, and {@link io.rowlock.connector.Serializer} with its
- * counterpart. Names and methods are those of SmallRye's connector for Kafka, so that moving takes other imports and no other code.
+ * The public API of the connector {@code rowlock} for MicroProfile Reactive Messaging. Type and method names follow
+ * SmallRye's Kafka connector, so most code needs only new imports. All subpackages are internal.
  *
- * <p>A channel has a client of its own. The client's event loop owns what is known of assigned partitions and commits; messages are
- * made and handled elsewhere, so that no handler holds up a heartbeat.
+ * <p>Each channel has its own client. The client's event loop tracks the assigned partitions and commits offsets.
+ * Messages are created and processed on the channel's own Vert.x context.
  */
 @NullMarked
 package io.rowlock.connector;

@@ -10,7 +10,10 @@ import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.protocol.ApiKey;
 import java.util.concurrent.TimeUnit;
 
-/** Makes a span of each request. Without an SDK in the process, which OpenTelemetry's agent brings, these lead nowhere. Thread-safe. */
+/**
+ * Records an OpenTelemetry span for each request. It is off unless the process has an SDK, such as OpenTelemetry's
+ * agent. Thread-safe.
+ */
 public final class Spans implements RequestTrace {
     static final AttributeKey<String> LISTENER = AttributeKey.stringKey("rowlock.listener");
     static final AttributeKey<Long> VERSION = AttributeKey.longKey("rowlock.api.version");
@@ -18,7 +21,7 @@ public final class Spans implements RequestTrace {
 
     private final Tracer tracer;
 
-    /** With whatever SDK the process has. */
+    /** Uses the global OpenTelemetry instance. */
     public Spans() {
         this(GlobalOpenTelemetry.getTracer("io.rowlock"));
     }
@@ -28,8 +31,8 @@ public final class Spans implements RequestTrace {
     }
 
     /**
-     * Asked once, of a span that a sampler may leave out; only without an SDK it has no identity either. What is never ended is never
-     * exported.
+     * Detects an SDK with a probe span. Even an unsampled span has a valid context if an SDK is present. The probe is
+     * never ended, so it is never exported.
      */
     @Override
     public boolean isOn() {

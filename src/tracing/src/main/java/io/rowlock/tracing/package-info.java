@@ -1,4 +1,4 @@
-/** Requests as spans of OpenTelemetry. */
+/** Records broker requests as OpenTelemetry spans. */
 @NullMarked
 package io.rowlock.tracing;
 

@@ -2,13 +2,13 @@ package io.rowlock.connector.cdi;
 
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.OpenTelemetry;
-import io.rowlock.connector.Rowlock;
-import io.rowlock.connector.RowlockIncomingConfiguration;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.Attribute;
 import io.rowlock.connector.config.AttributeCheck;
 import io.rowlock.connector.config.AttributeSources;
+import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.converter.ChannelSignatures;
 import io.rowlock.connector.incoming.Broadcast;
@@ -48,11 +48,11 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 
 /**
- * The connector {@code rowlock}: channels that read and write topics of Rowlock, or of Apache Kafka. {@code docs/develop/connector.md} says how
- * to use it, and lists the attributes.
+ * The connector {@code rowlock}: creates the channels that read and write topics of Rowlock or Apache Kafka, and
+ * reports their health. See {@code docs/develop/connector.md}.
  */
 @ApplicationScoped
-@Connector(Rowlock.NAME)
+@Connector(ConnectorAttributes.NAME)
 public class RowlockConnector implements InboundConnector, OutboundConnector, HealthReporter {
 
     private static final Duration BROADCAST_SUBSCRIBE_TIMEOUT = Duration.ofSeconds(10);
@@ -72,11 +72,12 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     @Inject
     Instance<OpenTelemetry> telemetries;
 
-    /** @throws IllegalArgumentException if an attribute is not what it can be; the application does not start then */
+    /** @throws IllegalArgumentException if an attribute is invalid, which fails the application's start */
     @Override
     public Flow.Publisher<? extends Message<?>> getPublisher(Config config) {
         ResolvedConfig resolved = resolve(config, Direction.INCOMING);
-        RowlockIncomingConfiguration settings = new RowlockIncomingConfiguration(resolved.config());
+        ConnectorAttributesIncomingConfiguration settings =
+                new ConnectorAttributesIncomingConfiguration(resolved.config());
         MigrationCheck migration = new MigrationCheck(beanManager);
         migration.checkIncoming(
                 settings.getChannel(), IncomingChannel.configuredGroup(settings).orElse(""));
@@ -98,11 +99,12 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         return Broadcast.of(messages, methods, BROADCAST_SUBSCRIBE_TIMEOUT);
     }
 
-    /** @throws IllegalArgumentException if an attribute is not what it can be; the application does not start then */
+    /** @throws IllegalArgumentException if an attribute is invalid, which fails the application's start */
     @Override
     public Flow.Subscriber<? extends Message<?>> getSubscriber(Config config) {
         ResolvedConfig resolved = resolve(config, Direction.OUTGOING);
-        RowlockOutgoingConfiguration settings = new RowlockOutgoingConfiguration(resolved.config());
+        ConnectorAttributesOutgoingConfiguration settings =
+                new ConnectorAttributesOutgoingConfiguration(resolved.config());
         new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
         OutgoingChannel channel = new OutgoingChannel(vertx(), settings, resolved.attributes(), telemetry(), beans);
         outgoing.add(channel);
@@ -149,7 +151,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         return report.build();
     }
 
-    /** Incoming channels first: what they have in process may still write to the others. */
+    /** Closes incoming channels first, because their messages in process may still write to outgoing channels. */
     void close(
             @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(50) @BeforeDestroyed(ApplicationScoped.class)
                     Object applicationEnds) {
@@ -157,7 +159,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         closeAll(outgoing, OutgoingChannel::close);
     }
 
-    /** Each has a limit of its own. */
+    /** Closes the channels concurrently. Each applies its own timeout. */
     private static <T> void closeAll(Collection<T> channels, Function<T, Uni<Void>> close) {
         Multi.createFrom()
                 .iterable(channels)

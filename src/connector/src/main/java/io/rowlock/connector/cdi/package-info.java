@@ -1,4 +1,4 @@
-/** TODO */
+/** Connects the connector to the CDI container and the messaging runtime. */
 @NullMarked
 package io.rowlock.connector.cdi;
 

@@ -5,8 +5,8 @@ import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
-import io.rowlock.connector.fault.FailedRecordWriter;
+import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.support.HeaderText;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.smallrye.reactive.messaging.ce.CloudEventMetadata;
@@ -27,12 +27,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cloud Events in Kafka's binary mode: the payload stays as it is, and headers say what the event is. {@link StructuredCloudEvents} makes the other
- * mode of this one.
+ * Reads and writes Cloud Events in Kafka's binary mode: headers hold the event's attributes, and the payload is
+ * unchanged. {@link StructuredCloudEvents} converts between this mode and the structured mode.
  */
 public final class BinaryCloudEvents {
 
-    /** By which an event says the key of its record, and learns it. */
+    /** The extension attribute that carries the record's key. */
     public static final String KEY = "kafkakey";
 
     private static final String TOPIC = "kafkatopic";
@@ -49,13 +49,13 @@ public final class BinaryCloudEvents {
     private final boolean addsTime;
     private final Clock clock = new SystemClock();
 
-    public BinaryCloudEvents(RowlockOutgoingConfiguration config) {
+    public BinaryCloudEvents(ConnectorAttributesOutgoingConfiguration config) {
         isStructured = switch (config.getCloudEventsMode()) {
             case "binary" -> false;
             case "structured" -> true;
             default ->
                 throw new IllegalArgumentException(
-                        "cloud-events-mode is binary or structured, not " + config.getCloudEventsMode());
+                        "cloud-events-mode must be binary or structured, not " + config.getCloudEventsMode());
         };
         isEnabled = config.getCloudEvents();
         source = config.getCloudEventsSource().orElse(null);
@@ -66,16 +66,16 @@ public final class BinaryCloudEvents {
         addsTime = config.getCloudEventsInsertTimestamp();
     }
 
-    /** Whether records have all that is said of an event in their values. */
+    /** Whether the channel writes events in structured mode. */
     public boolean isStructured() {
         return isStructured;
     }
 
     /**
-     * The headers of a message's record; none if it is no event, and the channel does not make it one.
+     * Returns the event headers for a message, or none if neither the message nor the channel makes it an event.
      *
-     * @param event what the message says
-     * @throws IllegalArgumentException if neither the message nor the channel says type and source
+     * @param event the message's event metadata
+     * @throws IllegalArgumentException if neither the message nor the channel sets the type and the source
      */
     public List<RecordHeader> headers(@Nullable OutgoingCloudEventMetadata<?> event, @Nullable Instant recordTime) {
         if (!isEnabled || (event == null && (source == null || type == null))) {
@@ -106,8 +106,8 @@ public final class BinaryCloudEvents {
     private static Object required(String name, @Nullable Object messages, @Nullable Object channels) {
         Object value = messages == null ? channels : messages;
         if (value == null) {
-            throw new IllegalArgumentException("a Cloud Event needs a " + name + ", and neither its metadata nor"
-                    + " cloud-events-" + name + " has one");
+            throw new IllegalArgumentException("a Cloud Event needs a " + name
+                    + ". Set it in the message's OutgoingCloudEventMetadata, or set cloud-events-" + name);
         }
         return value;
     }
@@ -126,7 +126,7 @@ public final class BinaryCloudEvents {
         }
     }
 
-    /** What the headers of a record say of it as an event; null if it is none. */
+    /** Returns the event that a record's headers describe, or null if the record is not an event. */
     public static @Nullable IncomingCloudEventMetadata<Object> read(
             IncomingRecord record, @Nullable Object key, @Nullable Object value) {
         if (record.headers().isEmpty()) {
@@ -160,7 +160,7 @@ public final class BinaryCloudEvents {
                 event.withExtension(KEY, key);
             }
             String content = attributes.remove(CloudEventMetadata.CE_ATTRIBUTE_DATA_CONTENT_TYPE);
-            optional(FailedRecordWriter.text(record, CONTENT_TYPE))
+            optional(HeaderText.first(record, CONTENT_TYPE))
                     .or(() -> optional(content))
                     .ifPresent(event::withDataContentType);
             optional(attributes.remove(CloudEventMetadata.CE_ATTRIBUTE_SUBJECT)).ifPresent(event::withSubject);
@@ -173,7 +173,7 @@ public final class BinaryCloudEvents {
             attributes.forEach(event::withExtension);
             return new DefaultIncomingCloudEventMetadata<>(event.build());
         } catch (IllegalArgumentException | DateTimeParseException e) {
-            // A record is what it is, whatever somebody wrote into such headers: it counts as no event.
+            // A record with malformed event headers is delivered as a plain record.
             return null;
         }
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
-import io.rowlock.connector.fault.FailedRecordWriter;
+import io.rowlock.connector.support.HeaderText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cloud Events in Kafka's structured mode: the value is JSON that has the payload and says what the event is. Nobody else here knows this mode:
- * it is turned into the binary one, with headers, and that into it.
+ * Converts Cloud Events between Kafka's binary mode and its structured mode, where the value is JSON with the event's
+ * attributes and payload. The rest of the connector knows only the binary mode.
  */
 public final class StructuredCloudEvents {
 
@@ -30,16 +30,17 @@ public final class StructuredCloudEvents {
 
     private StructuredCloudEvents() {}
 
-    /** What says that a value is such JSON. */
+    /** Returns the content-type header of a structured event. */
     public static RecordHeader header() {
         return new RecordHeader(BinaryCloudEvents.CONTENT_TYPE, JSON_TYPE.getBytes(UTF_8));
     }
 
     /**
-     * The value of an event's record.
+     * Returns the record value of a structured event.
      *
-     * @param headers those of the binary mode
-     * @param payload an object or array in JSON becomes a part of the value, other text a string in it, and anything else base64
+     * @param headers the event's headers in binary mode
+     * @param payload a JSON object or array is embedded, other text becomes a JSON string, and other bytes become
+     *     base64
      */
     public static byte[] write(List<RecordHeader> headers, byte @Nullable [] payload) {
         JsonObject event = new JsonObject();
@@ -71,8 +72,8 @@ public final class StructuredCloudEvents {
     }
 
     /**
-     * An object or array; null for anything else. Text may look like other JSON, which would come back changed: a number without its last
-     * zero, a name without its quotes.
+     * Parses a JSON object or array, and returns null for anything else. Text that looks like a JSON scalar would not
+     * survive a round trip: {@code 1.10} loses its zero, and a quoted name its quotes.
      */
     private static @Nullable Object compound(byte[] payload) {
         if (payload.length == 0 || (payload[0] != '{' && payload[0] != '[')) {
@@ -85,10 +86,10 @@ public final class StructuredCloudEvents {
         }
     }
 
-    /** The same record as it would be in the binary mode; itself if it is nothing of the kind. */
+    /** Converts a structured event to binary mode. Returns any other record unchanged. */
     public static IncomingRecord read(IncomingRecord record) {
         byte[] value = record.value();
-        String type = value == null ? null : FailedRecordWriter.text(record, BinaryCloudEvents.CONTENT_TYPE);
+        String type = value == null ? null : HeaderText.first(record, BinaryCloudEvents.CONTENT_TYPE);
         if (value == null || type == null || !type.startsWith(TYPE)) {
             return record;
         }
@@ -107,7 +108,7 @@ public final class StructuredCloudEvents {
             }
             return record.with(data(event), List.copyOf(headers));
         } catch (DecodeException | IllegalArgumentException e) {
-            // A record is what it is, whatever somebody wrote into its headers.
+            // A malformed event is delivered as a plain record.
             return record;
         }
     }

@@ -1,4 +1,4 @@
-/** TODO */
+/** Reads and writes Cloud Events in binary and structured mode. */
 @NullMarked
 package io.rowlock.connector.cloudevents;
 

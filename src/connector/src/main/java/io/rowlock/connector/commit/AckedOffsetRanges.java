@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is done of a partition behind the offset that is committed. It is written into the text that goes with each commit, so that a slow
- * record, and not all that came after it, is read again after a restart. Clients that do not know the text read all again. Immutable.
+ * The offsets beyond the committed offset that are already acknowledged. They are stored in the commit's metadata, so
+ * that a restart reads only the unacknowledged records again. Other clients ignore the metadata and read everything
+ * from the committed offset. Immutable.
  */
 final class AckedOffsetRanges {
 
     static final AckedOffsetRanges NONE = new AckedOffsetRanges(0, 0, Set.of());
 
-    /** Kafka's brokers take 4096 bytes by default. */
+    /** Below Kafka's default {@code offset.metadata.max.bytes} of 4096. */
     private static final int LENGTH_MAX = 4_000;
 
     private static final String PREFIX = "rowlock:";
@@ -23,25 +24,25 @@ final class AckedOffsetRanges {
     private final long end;
     private final Set<Long> unacked;
 
-    private AckedOffsetRanges(long from, long end, Set<Long> open) {
+    private AckedOffsetRanges(long from, long end, Set<Long> unacked) {
         this.from = from;
         this.end = end;
-        this.unacked = open;
+        this.unacked = unacked;
     }
 
     /**
-     * The text for a commit.
+     * Returns the metadata for a commit.
      *
-     * @param open offsets that are not done, in order; the first is to be committed
-     * @param end the offset behind the last record that was delivered
+     * @param unacked the unacknowledged offsets in ascending order. The first is the offset to commit
+     * @param end the offset after the last delivered record
      */
-    static String encode(List<Long> open, long end) {
-        long from = open.get(0);
+    static String encode(List<Long> unacked, long end) {
+        long from = unacked.get(0);
         StringBuilder offsets = new StringBuilder();
         long known = end;
-        for (long offset : open) {
+        for (long offset : unacked) {
             if (offsets.length() > LENGTH_MAX) {
-                // What is behind this one is read again.
+                // No room for more: all records from this one on are read again.
                 known = offset;
                 break;
             }
@@ -50,7 +51,7 @@ final class AckedOffsetRanges {
         return PREFIX + Long.toString(known - from, RADIX) + offsets;
     }
 
-    /** What a commit says; nothing if it is another client's, or not readable. */
+    /** Parses a commit's metadata. Returns {@link #NONE} if another client wrote it, or if it is malformed. */
     static AckedOffsetRanges decode(OffsetAndMetadata commit) {
         if (!commit.metadata().startsWith(PREFIX)) {
             return NONE;
@@ -58,11 +59,11 @@ final class AckedOffsetRanges {
         String[] numbers = commit.metadata().substring(PREFIX.length()).split(",");
         try {
             long from = commit.offset();
-            Set<Long> open = new HashSet<>();
+            Set<Long> unacked = new HashSet<>();
             for (int i = 1; i < numbers.length; i++) {
-                open.add(from + Long.parseLong(numbers[i], RADIX));
+                unacked.add(from + Long.parseLong(numbers[i], RADIX));
             }
-            return new AckedOffsetRanges(from, from + Long.parseLong(numbers[0], RADIX), open);
+            return new AckedOffsetRanges(from, from + Long.parseLong(numbers[0], RADIX), unacked);
         } catch (NumberFormatException e) {
             return NONE;
         }
@@ -72,7 +73,7 @@ final class AckedOffsetRanges {
         return offset >= from && offset < end && !unacked.contains(offset);
     }
 
-    /** The offset that is committed, where reading goes on. */
+    /** Returns the committed offset, where consumption resumes. */
     long from() {
         return from;
     }

@@ -25,17 +25,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows a channel's partitions, and commits what the application has done of them. One commit is under way at a time, so that none is
- * overtaken by an older one. Confined to the client's event loop but for what says otherwise.
+ * Tracks the partitions of one consumer and commits the offsets that the application has acknowledged. Confined to the
+ * client's event loop, except where a method says otherwise.
+ *
+ * <p>Commits run one at a time. Each computes its offsets only when its turn comes, so queued commits collapse into one
+ * request and an older offset never follows a newer one.
  */
 public final class ChannelCommitter implements RebalanceListener {
 
     private static final System.Logger LOG = System.getLogger(ChannelCommitter.class.getName());
 
-    /** How many records a warning names. */
+    /** The maximum number of records that a warning lists. */
     private static final int LOGGED_RECORDS_MAX = 10;
 
-    /** Where nothing is committed many applications acknowledge nothing. */
+    /**
+     * The maximum number of unacknowledged records tracked with {@code ignore}, where many applications never
+     * acknowledge.
+     */
     private static final int IGNORED_MAX = 10_000;
 
     private final CommitStrategy strategy;
@@ -44,7 +50,7 @@ public final class ChannelCommitter implements RebalanceListener {
     private final Executor loop;
     private final Clock clock;
     private volatile Duration revokeTimeout;
-    /** Replaced as a whole, for readers elsewhere. */
+    /** Copy-on-write, because other threads read it. */
     private volatile Map<TopicPartition, PartitionAckTracker> partitions = Map.of();
 
     private @Nullable Consumer consumer;
@@ -52,9 +58,10 @@ public final class ChannelCommitter implements RebalanceListener {
     private boolean isPeriodicCommitRunning;
 
     /**
-     * @param handler for {@link CommitStrategy#CUSTOM}, which hears of partitions elsewhere; null for the others
-     * @param resumes whether reading begins where the group has committed
-     * @param patience how long a revocation waits for what is in process
+     * @param handler the handler for {@link CommitStrategy#CUSTOM}, otherwise null. The caller registers it as a
+     *     rebalance listener
+     * @param resumes whether consumption starts at the group's committed offsets
+     * @param revokeTimeout how long a revocation waits for records in process
      */
     public ChannelCommitter(
             CommitStrategy strategy,
@@ -62,13 +69,13 @@ public final class ChannelCommitter implements RebalanceListener {
             boolean resumes,
             Executor loop,
             Clock clock,
-            Duration patience) {
+            Duration revokeTimeout) {
         this.strategy = strategy;
         this.handler = handler;
         this.resumes = resumes;
         this.loop = loop;
         this.clock = clock;
-        this.revokeTimeout = patience;
+        this.revokeTimeout = revokeTimeout;
     }
 
     /** Any thread. */
@@ -76,12 +83,12 @@ public final class ChannelCommitter implements RebalanceListener {
         return partitions;
     }
 
-    /** Has revocations from now on wait for nothing. Any thread. */
+    /** Makes later revocations proceed without waiting for records in process. Any thread. */
     public void disableRevokeWait() {
         revokeTimeout = Duration.ZERO;
     }
 
-    /** Notes that the application gets a record. Any thread, for one record after the other. */
+    /** Starts tracking a record for the application. Any thread, one record at a time. */
     public DeliveredRecord deliver(PartitionAckTracker partition, long offset) {
         DeliveredRecord delivery = partition.deliver(offset, clock.monotonicNanos());
         if (strategy == CommitStrategy.DELIVERED) {
@@ -90,29 +97,35 @@ public final class ChannelCommitter implements RebalanceListener {
         return delivery;
     }
 
-    /** The application gets a record that had to wait for others. Any thread. */
+    /** Marks a queued record as in process. Any thread. */
     public void begin(DeliveredRecord delivery) {
         delivery.begin(clock.monotonicNanos());
     }
 
-    /** The application is done with a record. Any thread. Completes when the strategy says that this counts; fails if the application's own does. */
+    /**
+     * Handles an acknowledgment. Completes when the strategy has processed it, and fails if a custom handler fails. Any
+     * thread.
+     */
     public CompletionStage<@Nullable Void> done(DeliveredRecord delivery, IncomingRecord record) {
-        return done(delivery, (custom, by) -> custom.done(by, record));
+        return done(delivery, (custom, owner) -> custom.done(owner, record));
     }
 
-    /** As {@link #done}, for a record that the failure strategy has dealt with. */
+    /** Like {@link #done}, for a record that the failure strategy has handled. */
     public CompletionStage<@Nullable Void> failed(DeliveredRecord delivery, IncomingRecord record) {
-        return done(delivery, (custom, by) -> custom.failed(by, record));
+        return done(delivery, (custom, owner) -> custom.failed(owner, record));
     }
 
     private CompletionStage<@Nullable Void> done(
-            DeliveredRecord delivery, BiFunction<CommitHandler, Consumer, Uni<Void>> question) {
+            DeliveredRecord delivery, BiFunction<CommitHandler, Consumer, Uni<Void>> call) {
         if (handler != null) {
-            return callHandler(question)
+            return callHandler(call)
                     .onFailure(NotAssignedException.class)
                     .recoverWithUni(failure -> {
-                        // No fault of anybody's: it was in process for longer than its partition could wait.
-                        LOG.log(System.Logger.Level.WARNING, "Not committed, and to be read again: {0}", delivery);
+                        // The partition was revoked before the record finished. That is not a channel failure.
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "Did not commit {0}, because its partition was revoked. The next owner reads it again",
+                                delivery);
                         return Uni.createFrom().voidItem();
                     })
                     .onTermination()
@@ -126,26 +139,28 @@ public final class ChannelCommitter implements RebalanceListener {
                 : CompletableFuture.completedStage(null);
     }
 
-    /** What the application's handler makes of something, where it is to hear of it; nothing if there is none, or no partition was there yet. */
-    private Uni<Void> callHandler(BiFunction<CommitHandler, Consumer, Uni<Void>> question) {
+    /** Calls the custom handler on the event loop. Does nothing without a handler, or before the first assignment. */
+    private Uni<Void> callHandler(BiFunction<CommitHandler, Consumer, Uni<Void>> call) {
         return Uni.createFrom()
                 .deferred(() -> handler == null || consumer == null
                         ? Uni.createFrom().voidItem()
-                        : question.apply(handler, consumer))
+                        : call.apply(handler, consumer))
                 .runSubscriptionOn(loop);
     }
 
-    /** What a record's message gets from the application's handler. Any thread, for one record after the other. */
+    /** Returns the custom handler's metadata for a record. Any thread, one record at a time. */
     public List<Object> metadata(IncomingRecord record) {
         return handler == null ? List.of() : handler.metadata(record);
     }
 
-    /** Nothing if the partition went: its revocation commits what it waited for, and whoever comes later must not set the group back. */
+    /**
+     * Excludes a revoked partition. The revocation makes the last commit, and a late ack must not move the offset back.
+     */
     private static List<PartitionAckTracker> unlessRevoked(PartitionAckTracker partition) {
         return partition.isRevoked() ? List.of() : List.of(partition);
     }
 
-    /** Commits what is due now and then, unless the last time is not over yet. */
+    /** Runs the periodic commit, unless the previous one is still running. */
     public void commitDue() {
         if (!isPeriodicCommitRunning) {
             isPeriodicCommitRunning = true;
@@ -156,21 +171,24 @@ public final class ChannelCommitter implements RebalanceListener {
                     .whenComplete((done, failure) -> {
                         isPeriodicCommitRunning = false;
                         if (failure != null) {
-                            LOG.log(System.Logger.Level.WARNING, "Not committed", failure);
+                            LOG.log(System.Logger.Level.WARNING, "The periodic commit failed", failure);
                         }
                     });
         }
     }
 
-    /** Never fails: what is not committed now is due the next time, or read again by the next owner. */
-    private CompletionStage<@Nullable Void> commit(Supplier<Collection<PartitionAckTracker>> of) {
-        lastCommit = lastCommit.thenCompose(before -> commitNow(of.get()));
+    /**
+     * Never fails. After a failed commit, the next commit includes the offsets, or the next owner reads the records
+     * again.
+     */
+    private CompletionStage<@Nullable Void> commit(Supplier<Collection<PartitionAckTracker>> trackers) {
+        lastCommit = lastCommit.thenCompose(before -> commitNow(trackers.get()));
         return lastCommit;
     }
 
-    private CompletionStage<@Nullable Void> commitNow(Collection<PartitionAckTracker> of) {
+    private CompletionStage<@Nullable Void> commitNow(Collection<PartitionAckTracker> trackers) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        for (PartitionAckTracker each : of) {
+        for (PartitionAckTracker each : trackers) {
             OffsetAndMetadata due = offsetToCommit(each);
             if (due != null) {
                 offsets.put(each.id(), due);
@@ -181,20 +199,20 @@ public final class ChannelCommitter implements RebalanceListener {
         }
         return consumer.commit(offsets).subscribeAsCompletionStage().handle((done, failure) -> {
             if (failure == null) {
-                of.forEach(each -> {
+                trackers.forEach(each -> {
                     OffsetAndMetadata what = offsets.get(each.id());
                     if (what != null) {
                         each.committed(what);
                     }
                 });
             } else {
-                LOG.log(System.Logger.Level.WARNING, "Not committed: {0}, because {1}", offsets, failure);
+                LOG.log(System.Logger.Level.WARNING, "Failed to commit the offsets {0}: {1}", offsets, failure);
             }
             return null;
         });
     }
 
-    /** Null if there is no news. */
+    /** Returns null if there is nothing new to commit. */
     private @Nullable OffsetAndMetadata offsetToCommit(PartitionAckTracker partition) {
         return switch (strategy) {
             case THROTTLED, DELIVERED -> partition.nextThrottledCommit();
@@ -203,12 +221,12 @@ public final class ChannelCommitter implements RebalanceListener {
         };
     }
 
-    /** How long it takes until something with that timestamp is so old; zero if it is. Any thread. */
+    /** Returns the time until a record with this timestamp reaches {@code age}, or zero if it has. Any thread. */
     public Duration remainingDelay(long timestampMillis, Duration age) {
         return Duration.ofMillis(Math.max(0, timestampMillis + age.toMillis() - clock.wallMillis()));
     }
 
-    /** The record that has been in process for the longest time, if it is longer than {@code limit}; null if there is none. */
+    /** Returns the oldest record in process if it is at least {@code limit} old, otherwise null. */
     public @Nullable DeliveredRecord oldestInProcess(Duration limit) {
         DeliveredRecord slowest = null;
         for (PartitionAckTracker each : partitions.values()) {
@@ -221,12 +239,12 @@ public final class ChannelCommitter implements RebalanceListener {
     }
 
     @Override
-    public Uni<Void> assigned(Consumer by, Set<TopicPartition> added) {
-        consumer = by;
-        // Before anything else: where the answer takes too long, their records come without it.
+    public Uni<Void> assigned(Consumer owner, Set<TopicPartition> added) {
+        consumer = owner;
+        // Register the partitions first: if fetching the offsets takes too long, their records arrive anyway.
         add(added);
         return resumes && strategy == CommitStrategy.THROTTLED
-                ? by.committed(added)
+                ? owner.committed(added)
                         .invoke(this::resume)
                         .onFailure()
                         .invoke(this::logOffsetFetchFailure)
@@ -246,7 +264,10 @@ public final class ChannelCommitter implements RebalanceListener {
     }
 
     private void logOffsetFetchFailure(Throwable failure) {
-        LOG.log(System.Logger.Level.WARNING, "Records that were done may come again, because {0}", failure);
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "Failed to fetch the committed offsets, so acknowledged records may be delivered again: {0}",
+                failure);
     }
 
     private void add(Set<TopicPartition> added) {
@@ -258,12 +279,12 @@ public final class ChannelCommitter implements RebalanceListener {
         partitions = Map.copyOf(all);
     }
 
-    /** Drops what is queued, waits for what is in process, and commits. */
+    /** Drops queued records, waits for those in process, and commits. */
     @Override
-    public Uni<Void> revoked(Consumer by, Set<TopicPartition> removed) {
-        List<PartitionAckTracker> given = remove(removed);
+    public Uni<Void> revoked(Consumer owner, Set<TopicPartition> removed) {
+        List<PartitionAckTracker> revoked = remove(removed);
         Uni<Void> idle = Uni.createFrom()
-                .completionStage(() -> CompletableFuture.allOf(given.stream()
+                .completionStage(() -> CompletableFuture.allOf(revoked.stream()
                         .map(each -> each.idle().toCompletableFuture())
                         .toArray(CompletableFuture[]::new)));
         Uni<Void> waiting = revokeTimeout.isZero()
@@ -277,34 +298,34 @@ public final class ChannelCommitter implements RebalanceListener {
                         .recoverWithUni(() -> {
                             LOG.log(
                                     System.Logger.Level.WARNING,
-                                    "Still in process after {0} ms, and to be read again by the next owner: {1}",
+                                    "Records are still in process after revoke-timeout ({0} ms). The next owner reads them again: {1}",
                                     revokeTimeout.toMillis(),
-                                    given.stream()
+                                    revoked.stream()
                                             .flatMap(PartitionAckTracker::inProcess)
                                             .limit(LOGGED_RECORDS_MAX)
                                             .toList());
                             return Uni.createFrom().voidItem();
                         });
-        return waiting.emitOn(loop).chain(() -> Uni.createFrom().completionStage(() -> commit(() -> given)));
+        return waiting.emitOn(loop).chain(() -> Uni.createFrom().completionStage(() -> commit(() -> revoked)));
     }
 
     @Override
-    public Uni<Void> lost(Consumer by, Set<TopicPartition> removed) {
+    public Uni<Void> lost(Consumer owner, Set<TopicPartition> removed) {
         remove(removed);
         return Uni.createFrom().voidItem();
     }
 
     private List<PartitionAckTracker> remove(Set<TopicPartition> removed) {
         Map<TopicPartition, PartitionAckTracker> all = new HashMap<>(partitions);
-        List<PartitionAckTracker> given = new ArrayList<>();
+        List<PartitionAckTracker> revoked = new ArrayList<>();
         for (TopicPartition each : removed) {
             PartitionAckTracker progress = all.remove(each);
             if (progress != null) {
                 progress.revoke();
-                given.add(progress);
+                revoked.add(progress);
             }
         }
         partitions = Map.copyOf(all);
-        return given;
+        return revoked;
     }
 }

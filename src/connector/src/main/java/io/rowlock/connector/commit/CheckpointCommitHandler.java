@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code commit-strategy=checkpoint}: keeps offsets together with what the application has made of all records before them, so that both go on
- * from the same place. The group's own offsets follow, for those who watch how far it is. Thread-safe.
+ * Implements {@code commit-strategy=checkpoint}: saves each partition's offset together with the application's state,
+ * so that both resume from the same record. It also commits the offsets to the group, for lag monitoring. Thread-safe.
  */
 public final class CheckpointCommitHandler<S> implements CommitHandler {
 
@@ -37,7 +37,7 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
     private final CheckpointStore store;
     private final Class<S> type;
     private final Map<TopicPartition, CheckpointedPartition<S>> partitions = new ConcurrentHashMap<>();
-    /** The last saving; guarded by this. */
+    /** The most recent save. Guarded by this. */
     private CompletionStage<@Nullable Void> lastSave = CompletableFuture.completedStage(null);
 
     public CheckpointCommitHandler(CheckpointStore store, Class<S> type) {
@@ -45,14 +45,17 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
         this.type = type;
     }
 
-    /** Reads nothing of partitions whose state is not known: whatever came of their records would be wrong. */
+    /** Pauses the partitions until their state is loaded, because processing without it would give wrong results. */
     @Override
     public Uni<Void> assigned(Consumer consumer, Set<TopicPartition> added) {
         consumer.pause(added);
         return Uni.createFrom()
                 .deferred(() -> store.load(added))
                 .onFailure()
-                .invoke(failure -> LOG.log(System.Logger.Level.WARNING, "No state of " + added + " yet", failure))
+                .invoke(failure -> LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Failed to load the checkpoints of " + added + "; retrying",
+                        failure))
                 .onFailure()
                 .retry()
                 .withBackOff(INITIAL_BACKOFF, MAX_BACKOFF)
@@ -124,26 +127,26 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
         return Uni.createFrom().voidItem();
     }
 
-    /** One after the other, so that nothing is overtaken by what is older. */
-    private synchronized Uni<Void> save(Consumer consumer, Collection<CheckpointedPartition<S>> some) {
-        CompletionStage<@Nullable Void> saving = lastSave.handle((nothing, failure) -> some)
+    /** Saves run one at a time, so that an older checkpoint never overwrites a newer one. */
+    private synchronized Uni<Void> save(Consumer consumer, Collection<CheckpointedPartition<S>> selected) {
+        CompletionStage<@Nullable Void> saving = lastSave.handle((nothing, failure) -> selected)
                 .thenCompose(all -> saveNow(consumer, all).subscribeAsCompletionStage());
         lastSave = saving;
         return Uni.createFrom().completionStage(saving);
     }
 
-    private Uni<Void> saveNow(Consumer consumer, Collection<CheckpointedPartition<S>> some) {
+    private Uni<Void> saveNow(Consumer consumer, Collection<CheckpointedPartition<S>> selected) {
         Map<CheckpointedPartition<S>, Snapshot<S>> due = new HashMap<>();
         Map<TopicPartition, Checkpoint> checkpoints = new HashMap<>();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        for (CheckpointedPartition<S> each : some) {
-            Snapshot<S> place = each.unsavedSnapshot();
-            if (place != null) {
-                S state = place.state();
-                due.put(each, place);
+        for (CheckpointedPartition<S> each : selected) {
+            Snapshot<S> snapshot = each.unsavedSnapshot();
+            if (snapshot != null) {
+                S state = snapshot.state();
+                due.put(each, snapshot);
                 checkpoints.put(
-                        each.id(), new Checkpoint(place.offset(), state == null ? null : DefaultSerde.write(state)));
-                offsets.put(each.id(), OffsetAndMetadata.of(place.offset()));
+                        each.id(), new Checkpoint(snapshot.offset(), state == null ? null : DefaultSerde.write(state)));
+                offsets.put(each.id(), OffsetAndMetadata.of(snapshot.offset()));
             }
         }
         return due.isEmpty()
@@ -151,10 +154,10 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
                 : store.save(checkpoints)
                         .invoke(() -> due.forEach(CheckpointedPartition::saved))
                         .chain(() -> consumer.commit(offsets).onFailure().recoverWithUni(failure -> {
-                            // Reading goes on by the store, not by these.
+                            // Consumption resumes from the store, so the group's offsets are only informational.
                             LOG.log(
                                     System.Logger.Level.WARNING,
-                                    "Kept, but not committed for the group: {0}, because {1}",
+                                    "Saved the checkpoints, but failed to commit the offsets {0} to the group: {1}",
                                     offsets,
                                     failure);
                             return Uni.createFrom().voidItem();

@@ -2,30 +2,31 @@ package io.rowlock.connector.commit;
 
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.CheckpointMetadata;
+import io.rowlock.connector.support.ApiAccess;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How far the application is in one partition, and with which state. Thread-safe. */
-public final class CheckpointedPartition<S> {
+/** Tracks the processed offset and the application's state of one partition. Thread-safe. */
+final class CheckpointedPartition<S> {
 
     /**
-     * All records before {@code offset} are done, and led to {@code state}.
+     * The state after all records before {@code offset}.
      *
-     * @param state null if no message has said any yet
+     * @param state null if no message has set one yet
      */
     record Snapshot<S>(long offset, @Nullable S state) {}
 
     private final TopicPartition id;
-    /** By offset, from the first that is not done. */
-    private final NavigableMap<Long, CheckpointMetadata<S>> delivered = new TreeMap<>();
+    /** The delivered records by offset, starting with the first incomplete one. */
+    private final NavigableMap<Long, CheckpointEntry<S>> delivered = new TreeMap<>();
 
     private @Nullable S latest;
     private @Nullable Snapshot<S> completed;
     private @Nullable Snapshot<S> saved;
 
-    /** @param begin what was saved last; null if nothing was */
+    /** @param begin the last saved snapshot, or null */
     CheckpointedPartition(TopicPartition id, @Nullable Snapshot<S> begin) {
         this.id = id;
         completed = begin;
@@ -33,50 +34,50 @@ public final class CheckpointedPartition<S> {
         latest = begin == null ? null : begin.state();
     }
 
-    public TopicPartition id() {
+    TopicPartition id() {
         return id;
     }
 
-    /** What the next message begins with. */
-    public synchronized @Nullable S latest() {
+    /** Returns the state with which the next message starts. */
+    synchronized @Nullable S latest() {
         return latest;
     }
 
-    public synchronized void setLatest(@Nullable S state) {
+    synchronized void setLatest(@Nullable S state) {
         latest = state;
     }
 
     synchronized CheckpointMetadata<S> deliver(long offset) {
-        CheckpointMetadata<S> metadata = new CheckpointMetadata<>(this, offset);
-        delivered.put(offset, metadata);
-        return metadata;
+        CheckpointEntry<S> entry = new CheckpointEntry<>(this, offset);
+        delivered.put(offset, entry);
+        return ApiAccess.get().checkpointMetadata(entry);
     }
 
-    /** What the application has made of a record does not count; it is {@link #complete} nevertheless. */
+    /** Undoes the state change of a failed record. The caller must still {@link #complete} it. */
     synchronized void discardState(long offset) {
-        CheckpointMetadata<S> record = delivered.get(offset);
+        CheckpointEntry<S> record = delivered.get(offset);
         if (record != null) {
-            record.forget();
+            record.discard();
         }
     }
 
-    /** Returns whether somebody waits for this to be saved. */
+    /** Marks a record as processed. Returns whether its acknowledgment must wait for a save. */
     synchronized boolean complete(long offset) {
-        CheckpointMetadata<S> record = delivered.get(offset);
+        CheckpointEntry<S> record = delivered.get(offset);
         if (record == null) {
             return false;
         }
-        record.done();
-        while (!delivered.isEmpty() && delivered.firstEntry().getValue().isDone()) {
-            CheckpointMetadata<S> first = delivered.pollFirstEntry().getValue();
-            S next = first.getNext();
-            completed = new Snapshot<>(
-                    first.getRecordOffset() + 1, next != null || completed == null ? next : completed.state());
+        record.complete();
+        while (!delivered.isEmpty() && delivered.firstEntry().getValue().isComplete()) {
+            CheckpointEntry<S> first = delivered.pollFirstEntry().getValue();
+            S next = first.next();
+            completed =
+                    new Snapshot<>(first.offset() + 1, next != null || completed == null ? next : completed.state());
         }
-        return record.persists();
+        return record.persistsOnAck();
     }
 
-    /** Null if all is saved. */
+    /** Returns null if the latest snapshot is saved. */
     synchronized @Nullable Snapshot<S> unsavedSnapshot() {
         return Objects.equals(completed, saved) ? null : completed;
     }

@@ -1,24 +1,24 @@
 package io.rowlock.connector.commit;
 
 import io.rowlock.connector.CommitHandler;
-import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** What is committed, and when. */
+/** The values of {@code commit-strategy}, and {@code enable.auto.commit}. */
 public enum CommitStrategy {
-    /** Now and then, what is done without a gap. */
+    /** Periodically commits up to the first unacknowledged record. */
     THROTTLED,
-    /** Each record at once. */
+    /** Commits each record when it is acknowledged. */
     LATEST,
     IGNORE,
-    /** Now and then, what was delivered. */
+    /** Periodically commits all delivered records ({@code enable.auto.commit}). */
     DELIVERED,
-    /** As a {@link CommitHandler} of the application's says. */
+    /** Delegates to a {@link CommitHandler}. */
     CUSTOM;
 
-    /** {@link #CUSTOM} for each name that is not known here. */
-    public static CommitStrategy of(RowlockIncomingConfiguration config) {
+    /** Returns {@link #CUSTOM} for any name that is not built in. */
+    public static CommitStrategy of(ConnectorAttributesIncomingConfiguration config) {
         if (config.getEnableAutoCommit()) {
             return DELIVERED;
         }

@@ -1,12 +1,12 @@
 package io.rowlock.connector.commit;
 
-/** A record that the application was given. Any thread may say what came of it. */
+/** The processing state of one record that was delivered to the application. Any thread may report the outcome. */
 public final class DeliveredRecord {
 
     private enum State {
         IN_PROCESS,
         DONE,
-        /** Nobody works at it any more, and it is to be read again. */
+        /** Neither in process nor acknowledged: the record is queued, or must be read again. */
         RELEASED
     }
 
@@ -30,12 +30,12 @@ public final class DeliveredRecord {
         return offset;
     }
 
-    /** Since when the application has it. */
+    /** Returns when processing started, in monotonic nanoseconds. */
     public long startNanos() {
         return startNanos;
     }
 
-    /** Whether nobody has asked before. */
+    /** Returns true for the first call only. */
     public synchronized boolean isFirstOutcome() {
         boolean isFirst = !hasOutcome;
         hasOutcome = true;
@@ -50,7 +50,7 @@ public final class DeliveredRecord {
         return state == State.IN_PROCESS;
     }
 
-    /** The application gets it now: where records wait for each other that is not when they came. */
+    /** Starts processing of a record that was queued behind others with the same ordering key. */
     void begin(long nowNanos) {
         if (state == State.RELEASED) {
             startNanos = nowNanos;

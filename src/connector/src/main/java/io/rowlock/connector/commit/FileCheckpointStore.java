@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code checkpoint.state-store=file}: a file for each partition, in a directory that all members of the group see. It begins with the offset,
- * and goes on with the state if there is one, after a byte that is 1 then.
+ * Implements {@code checkpoint.state-store=file}: one file for each partition, in a directory that all group members
+ * share. A file holds the offset (8 bytes), a byte that is 1 if there is a state, and the state.
  */
 public final class FileCheckpointStore implements CheckpointStore {
 
@@ -48,7 +48,7 @@ public final class FileCheckpointStore implements CheckpointStore {
         if (parent == null) {
             throw new IllegalArgumentException("checkpoint.state-store=file needs " + DIRECTORY);
         }
-        // Groups may have any name.
+        // A group id may contain characters that a file name cannot.
         directory = Path.of(parent, URLEncoder.encode(group, UTF_8));
     }
 

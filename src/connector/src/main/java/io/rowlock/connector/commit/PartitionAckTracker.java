@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application has done of a partition, from its assignment to its revocation. Records that are done are forgotten, wherever they
- * stand, so that one which never ends costs no memory. Confined to the client's event loop but for what says otherwise.
+ * Tracks which records of one partition are acknowledged, from assignment to revocation. Acknowledged records are
+ * dropped from tracking in any order, so one stuck record does not grow memory. Confined to the client's event loop,
+ * except where a method says otherwise.
  */
 public final class PartitionAckTracker {
 
@@ -24,31 +25,34 @@ public final class PartitionAckTracker {
     private final TopicPartition id;
     private final int maxUnacked;
     private final Executor loop;
-    /** On their way from the thread that delivers to the loop. */
+    /** Hands new records from the delivering thread to the event loop. */
     private final Queue<DeliveredRecord> delivered = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger sinceSweep = new AtomicInteger();
-    /** In the order of their offsets. */
+    /** In offset order. */
     private final List<DeliveredRecord> unacked = new ArrayList<>();
 
-    /** Nothing to be committed, and maybe still in process. */
+    /** Records from before a rewind. They are never committed, but may still be in process. */
     private final List<DeliveredRecord> outdated = new ArrayList<>();
 
     private final CompletableFuture<Void> idle = new CompletableFuture<>();
     private long end = -1;
     private long highestDone = -1;
-    /** Null if it may be beyond what is to be committed. */
+    /** The last committed offset. Null after a rewind, when the group's offset may be too high. */
     private @Nullable OffsetAndMetadata committed = OffsetAndMetadata.of(0);
 
     private volatile boolean isRevoked;
     private volatile AckedOffsetRanges previouslyAcked = AckedOffsetRanges.NONE;
-    /** The offset before the next one to come; used by the thread that delivers. */
+    /** The offset of the previous record. Used by the delivering thread. */
     private long previous = -1;
 
-    /** @param openMax how many records that are not done are remembered, the newest ones; the others are not waited for */
-    PartitionAckTracker(TopicPartition id, int openMax, Executor loop) {
+    /**
+     * @param maxUnacked the maximum number of unacknowledged records to track. Older ones are dropped and not waited
+     *     for
+     */
+    PartitionAckTracker(TopicPartition id, int maxUnacked, Executor loop) {
         this.id = id;
-        this.maxUnacked = openMax;
+        this.maxUnacked = maxUnacked;
         this.loop = loop;
     }
 
@@ -56,12 +60,12 @@ public final class PartitionAckTracker {
         return id;
     }
 
-    /** Has what the last owner of the partition has done left out from now on. */
+    /** Skips the records that the partition's previous owner acknowledged. */
     void resume(AckedOffsetRanges before) {
         previouslyAcked = before;
     }
 
-    /** Called for one record after the other, by any thread. */
+    /** Starts tracking a record. Any thread, one record at a time. */
     DeliveredRecord deliver(long offset, long nowNanos) {
         DeliveredRecord delivery = new DeliveredRecord(this, offset, nowNanos);
         delivered.add(delivery);
@@ -71,35 +75,34 @@ public final class PartitionAckTracker {
         return delivery;
     }
 
-    /** Whether the last owner of the partition has done a record. Called before {@link #deliver}, for one record after the other. */
+    /** Whether the previous owner acknowledged this offset. Call it before {@link #deliver}, one record at a time. */
     public boolean wasAckedByPreviousOwner(long offset) {
         if (offset <= previous || offset < previouslyAcked.from()) {
-            // The log was truncated or made anew, or the application went back: these are other records, or wanted
-            // again.
+            // The log was truncated or re-created, or the application sought back. The old acks no longer apply.
             previouslyAcked = AckedOffsetRanges.NONE;
         }
         previous = offset;
         return previouslyAcked.contains(offset);
     }
 
-    /** Whether what is still queued belongs to somebody else. Any thread. */
+    /** Whether the partition was revoked, so that queued records must be dropped. Any thread. */
     public boolean isRevoked() {
         return isRevoked;
     }
 
-    /** From now on nothing further is delivered. */
+    /** Stops further deliveries. */
     void revoke() {
         isRevoked = true;
     }
 
-    /** A delivery is not in process any more. Any thread. */
+    /** Called when a record is no longer in process. Any thread. */
     void onSettled() {
         if (isRevoked) {
             loop.execute(this::completeIfIdle);
         }
     }
 
-    /** Completes once nothing is in process any more; for revoked partitions. */
+    /** Completes when no record is in process. Only for revoked partitions. */
     CompletionStage<Void> idle() {
         completeIfIdle();
         return idle;
@@ -134,8 +137,8 @@ public final class PartitionAckTracker {
     }
 
     /**
-     * The log was truncated or made anew, or the application went back: what was done of it says nothing of what comes now, and what the
-     * group has committed is too far on.
+     * Restarts tracking at a lower offset, after the log was truncated or re-created, or the application sought back.
+     * Earlier acks no longer apply, and the committed offset is too high.
      */
     private void rewindTo(long offset) {
         outdated.addAll(unacked);
@@ -144,7 +147,9 @@ public final class PartitionAckTracker {
         committed = null;
     }
 
-    /** Up to where everything is done, and what is beyond that; null if that is no news. */
+    /**
+     * Returns the first unacknowledged offset, with the acknowledged offsets beyond it as metadata. Null if unchanged.
+     */
     @Nullable
     OffsetAndMetadata nextThrottledCommit() {
         sweep();
@@ -160,7 +165,7 @@ public final class PartitionAckTracker {
                                 unacked.stream().map(DeliveredRecord::offset).toList(), end));
     }
 
-    /** Behind the last record that is done, whatever is before it; null if that is no news. */
+    /** Returns the offset after the highest acknowledged record, regardless of gaps. Null if unchanged. */
     @Nullable
     OffsetAndMetadata nextLatestCommit() {
         sweep();
@@ -168,10 +173,10 @@ public final class PartitionAckTracker {
     }
 
     private @Nullable OffsetAndMetadata commitIfChanged(long offset, String text) {
-        boolean isNews = committed == null
+        boolean isChanged = committed == null
                 || offset > committed.offset()
                 || (offset == committed.offset() && !text.equals(committed.metadata()));
-        return end >= 0 && isNews ? new OffsetAndMetadata(offset, -1, text) : null;
+        return end >= 0 && isChanged ? new OffsetAndMetadata(offset, -1, text) : null;
     }
 
     void committed(OffsetAndMetadata what) {
@@ -183,7 +188,7 @@ public final class PartitionAckTracker {
         return Stream.concat(outdated.stream(), unacked.stream()).filter(DeliveredRecord::isInProcess);
     }
 
-    /** The record that has been in process for the longest time; null if there is none. */
+    /** Returns the record that has been in process longest, or null. */
     @Nullable
     DeliveredRecord oldest() {
         return inProcess()

@@ -1,4 +1,4 @@
-/** TODO */
+/** Tracks acknowledgments and implements the commit strategies, including checkpoints. */
 @NullMarked
 package io.rowlock.connector.commit;
 

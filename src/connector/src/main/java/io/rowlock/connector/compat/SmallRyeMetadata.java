@@ -3,6 +3,7 @@ package io.rowlock.connector.compat;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.OutgoingKafkaRecordMetadata;
 import io.rowlock.connector.outgoing.UpstreamRecord;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.kafka.api.IncomingKafkaRecordBatchMetadata;
 import io.smallrye.reactive.messaging.kafka.api.IncomingKafkaRecordMetadata;
 import java.util.ArrayList;
@@ -78,7 +79,9 @@ final class SmallRyeMetadata {
     public static Object incoming(io.rowlock.connector.IncomingKafkaRecordMetadata<?, ?> own) {
         return new IncomingKafkaRecordMetadata<>(
                 KafkaTypes.consumerRecord(
-                        own.source(), own.getKey(), own.getRecord().value()),
+                        ApiAccess.get().recordOf(own),
+                        own.getKey(),
+                        own.getRecord().value()),
                 own.getChannel());
     }
 

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an application adds to its channels: beans that attributes name by their {@link Identifier}. */
+/** Looks up the application's beans that channel attributes name by their {@link Identifier}. */
 @Dependent
 public class ApplicationBeans {
 
@@ -81,13 +81,13 @@ public class ApplicationBeans {
         return named(listeners, name);
     }
 
-    /** @throws IllegalArgumentException if there is none */
+    /** @throws IllegalArgumentException if no bean has this identifier */
     public CommitHandler.Factory commitHandlers(String name) {
         return name.equals("checkpoint")
                 ? this::checkpoints
                 : named(commitHandlers, name)
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "commit-strategy is throttled, latest, ignore, checkpoint or the"
+                                "commit-strategy must be throttled, latest, ignore, checkpoint or the"
                                         + " @Identifier of a CommitHandler.Factory, not " + name));
     }
 
@@ -100,31 +100,32 @@ public class ApplicationBeans {
         CheckpointStore.Factory store = name.equals("file")
                 ? FileCheckpointStore::new
                 : named(stores, name)
-                        .orElseThrow(() -> new IllegalArgumentException("checkpoint.state-store is file or the"
+                        .orElseThrow(() -> new IllegalArgumentException("checkpoint.state-store must be file or the"
                                 + " @Identifier of a CheckpointStore.Factory, not " + name));
         return new CheckpointCommitHandler<>(store.create(group, attributes), UserClasses.load(type));
     }
 
-    /** @throws IllegalArgumentException if there is none */
+    /** @throws IllegalArgumentException if no bean has this identifier */
     public FailureHandler.Factory failureHandlers(String name) {
         return named(failureHandlers, name)
-                .orElseThrow(() -> new IllegalArgumentException("failure-strategy is fail, ignore, dead-letter-queue,"
-                        + " delayed-retry-topic or the @Identifier of a FailureHandler.Factory, not " + name));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("failure-strategy must be fail, ignore, dead-letter-queue,"
+                                + " delayed-retry-topic or the @Identifier of a FailureHandler.Factory, not " + name));
     }
 
     /**
-     * Null without a name.
+     * Returns null if {@code name} is null.
      *
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if no bean has this identifier
      */
     public @Nullable DeserializationFailureHandler<?> deserializationFailures(@Nullable String name) {
         return name == null ? null : named(deserializationFailures, name).orElseThrow(() -> missing(name));
     }
 
     /**
-     * Null without a name.
+     * Returns null if {@code name} is null.
      *
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if no bean has this identifier
      */
     @SuppressWarnings("unchecked")
     public @Nullable SerializationFailureHandler<Object> serializationFailures(@Nullable String name) {
@@ -135,7 +136,9 @@ public class ApplicationBeans {
     }
 
     private static IllegalArgumentException missing(String name) {
-        return new IllegalArgumentException("no failure handler of this kind is @Identifier(\"" + name + "\")");
+        return new IllegalArgumentException(
+                "no serialization or deserialization failure handler of the required type has @Identifier(\"" + name
+                        + "\"). Add the bean, or correct the attribute");
     }
 
     private static <T> Optional<T> named(Instance<T> all, String name) {

@@ -1,6 +1,5 @@
 package io.rowlock.connector.config;
 
-import io.rowlock.connector.Rowlock;
 import io.rowlock.connector.config.Attribute.Scope;
 import io.rowlock.connector.config.UnsupportedAttributes.Missing;
 import io.rowlock.connector.serde.BasicFormat;
@@ -28,7 +27,7 @@ public final class AttributeCheck {
 
     private static final System.Logger LOG = System.getLogger(AttributeCheck.class.getName());
 
-    /** What the runtime reads itself, of channels of any connector. */
+    /** Attributes that the messaging runtime itself reads, for every connector. */
     private static final Set<String> RUNTIME_ATTRIBUTES = Set.of(
             "connector",
             "type",
@@ -40,7 +39,8 @@ public final class AttributeCheck {
             "pausable",
             "initially-paused");
 
-    private static final ConnectorAttribute[] ATTRIBUTES = Rowlock.class.getAnnotationsByType(ConnectorAttribute.class);
+    private static final ConnectorAttribute[] ATTRIBUTES =
+            ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class);
 
     private final String channel;
     private final Direction direction;

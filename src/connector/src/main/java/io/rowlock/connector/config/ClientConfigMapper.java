@@ -9,21 +9,18 @@ import io.rowlock.client.GroupConfig;
 import io.rowlock.client.IsolationLevel;
 import io.rowlock.client.OffsetReset;
 import io.rowlock.client.ProducerConfig;
-import io.rowlock.connector.RowlockCommonConfiguration;
-import io.rowlock.connector.RowlockIncomingConfiguration;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
 import io.rowlock.connector.commit.CommitStrategy;
 import io.rowlock.protocol.record.CompressionType;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** From attributes to what the client wants to know. */
+/** Maps channel attributes to the client's configuration. */
 public final class ClientConfigMapper {
 
     private ClientConfigMapper() {}
 
-    public static ClientConfig client(RowlockCommonConfiguration config) {
+    public static ClientConfig client(ConnectorAttributesCommonConfiguration config) {
         ClientConfig defaults = ClientConfig.of(config.getBootstrapServers());
         return new ClientConfig(
                 defaults.bootstrapServers(),
@@ -38,11 +35,11 @@ public final class ClientConfigMapper {
                 config.getInProcess());
     }
 
-    public static String clientId(RowlockCommonConfiguration config) {
+    public static String clientId(ConnectorAttributesCommonConfiguration config) {
         return config.getClientIdPrefix().orElse("") + config.getClientId().orElseGet(config::getChannel);
     }
 
-    public static ProducerConfig producer(RowlockOutgoingConfiguration config) {
+    public static ProducerConfig producer(ConnectorAttributesOutgoingConfiguration config) {
         return ProducerConfig.defaults()
                 .withAcks(acks(config.getAcks()))
                 .withCompression(compression(config.getCompressionType()))
@@ -55,7 +52,7 @@ public final class ClientConfigMapper {
         return switch (value) {
             case "all", "-1" -> Acks.ALL;
             case "1" -> Acks.LEADER;
-            default -> throw new IllegalArgumentException("acks is all or 1, not " + value);
+            default -> throw new IllegalArgumentException("acks must be all or 1, not " + value);
         };
     }
 
@@ -63,14 +60,14 @@ public final class ClientConfigMapper {
         return Arrays.stream(CompressionType.values())
                 .filter(type -> type.kafkaName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("compression.type is one of "
+                .orElseThrow(() -> new IllegalArgumentException("compression.type must be one of "
                         + Arrays.stream(CompressionType.values())
                                 .map(CompressionType::kafkaName)
                                 .collect(Collectors.joining(", "))
                         + ", not " + name));
     }
 
-    public static ConsumerConfig consumer(RowlockIncomingConfiguration config, String group) {
+    public static ConsumerConfig consumer(ConnectorAttributesIncomingConfiguration config, String group) {
         ConsumerConfig defaults = ConsumerConfig.defaults();
         return new ConsumerConfig(
                 OffsetReset.of(config.getAutoOffsetReset()),

@@ -3,7 +3,6 @@ package io.rowlock.connector.config;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
-import io.rowlock.connector.RowlockIncomingConfiguration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -11,18 +10,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a channel reads, from its attributes {@code topic}, {@code topics}, {@code pattern} and {@code assign-seek}. */
+/**
+ * Builds a channel's subscription from the attributes {@code topic}, {@code topics}, {@code pattern} and
+ * {@code assign-seek}.
+ */
 public final class TopicSelection {
 
     private TopicSelection() {}
 
     /**
-     * @param except topics that a pattern is not meant to match
-     * @throws IllegalArgumentException if the attributes contradict each other, or cannot be read
+     * @param except topics that a pattern must not match
+     * @throws IllegalArgumentException if the attributes are malformed or conflict
      */
-    public static Subscription of(RowlockIncomingConfiguration config, Set<String> except) {
+    public static Subscription of(ConnectorAttributesIncomingConfiguration config, Set<String> except) {
         if (config.getTopics().isPresent() && (config.getTopic().isPresent() || config.getPattern())) {
-            throw new IllegalArgumentException("topics excludes topic and pattern");
+            throw new IllegalArgumentException("topics cannot be combined with topic or pattern");
         }
         List<String> topics = names(config);
         if (config.getAssignSeek().isPresent()) {
@@ -33,8 +35,8 @@ public final class TopicSelection {
                 : Subscription.topics(topics);
     }
 
-    /** The topics that are named, or a pattern. */
-    public static List<String> names(RowlockIncomingConfiguration config) {
+    /** Returns the configured topic names, or the pattern. */
+    public static List<String> names(ConnectorAttributesIncomingConfiguration config) {
         return config.getTopics()
                 .map(TopicSelection::list)
                 .orElseGet(() -> List.of(config.getTopic().orElseGet(() -> baseChannelName(config.getChannel()))));
@@ -47,7 +49,7 @@ public final class TopicSelection {
                 .toList();
     }
 
-    /** With {@code concurrency} the runtime has several channels, of the same name but for a number. */
+    /** Removes the suffix that the runtime adds to the copies of a channel with {@code concurrency}. */
     public static String baseChannelName(String channel) {
         int copy = channel.indexOf('$');
         return copy < 0 ? channel : channel.substring(0, copy);
@@ -57,15 +59,16 @@ public final class TopicSelection {
         Map<TopicPartition, StartOffset> partitions = new HashMap<>();
         for (String each : list(assignSeek)) {
             String[] parts = each.split(":");
-            // A topic may have a number for a name: with two parts it is one if the first part is none.
+            // A topic name may be a number. With two parts, the first is a topic only if it is not a number.
             boolean isTopicGiven = parts.length == 3 || (parts.length == 2 && !isNumber(parts[0]));
             int partitionAt = isTopicGiven ? 1 : 0;
             if (parts.length > 3 || !Arrays.stream(parts).skip(partitionAt).allMatch(TopicSelection::isNumber)) {
                 throw new IllegalArgumentException(
-                        "assign-seek is made of topic:partition:offset, and '" + each + "' is not");
+                        "an entry of assign-seek must be topic:partition:offset, not '" + each + "'");
             }
             if (!isTopicGiven && topics.size() > 1) {
-                throw new IllegalArgumentException("assign-seek has to name the topic of '" + each + "'");
+                throw new IllegalArgumentException(
+                        "the assign-seek entry '" + each + "' must name its topic, because the channel has several");
             }
             partitions.put(
                     new TopicPartition(isTopicGiven ? parts[0] : topics.get(0), Integer.parseInt(parts[partitionAt])),

@@ -13,49 +13,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Attributes that SmallRye's connector for Kafka has, or Kafka's clients, and this one has not. */
+/** Lists the attributes of SmallRye's Kafka connector and of Kafka's clients that this connector does not support. */
 final class UnsupportedAttributes {
 
-    /** By name, why nobody needs them here. */
+    /** The reason why an attribute has no effect, by attribute name. */
     private static final Map<String, String> WITHOUT_EFFECT = new HashMap<>();
 
     static {
         withoutEffect(
-                "connections and retries are the client's own affair",
+                "the client manages connections and retries itself",
                 "retry retry-attempts retry-max-wait lazy-client retry.backoff.ms retry.backoff.max.ms reconnect.backoff.ms"
                         + " reconnect.backoff.max.ms socket.connection.setup.timeout.ms socket.connection.setup.timeout.max.ms"
                         + " connections.max.idle.ms send.buffer.bytes receive.buffer.bytes client.dns.lookup"
                         + " metadata.recovery.strategy metadata.recovery.rebootstrap.trigger.ms default.api.timeout.ms"
                         + " bootstrap.resolve.timeout.ms metadata.cluster.check.enable metadata.max.idle.ms");
         withoutEffect(
-                "a record is tried until delivery.timeout.ms is over, and never written twice",
+                "records are retried until delivery.timeout.ms expires, and acks=all is always idempotent",
                 "retries enable.idempotence");
         withoutEffect(
-                "batches grow with what waits, without a pause",
+                "the producer batches the waiting records without a delay",
                 "linger.ms batch.size buffer.memory.allocation.strategy");
-        withoutEffect("one request for each partition is under way", "max.in.flight.requests.per.connection");
-        withoutEffect("the keys of replies are not read", "reply.key.deserializer");
-        withoutEffect("nothing blocks", "max.block.ms");
         withoutEffect(
-                "messages are acknowledged when their records are written, and others do not wait for that",
+                "the producer has one request in flight for each partition", "max.in.flight.requests.per.connection");
+        withoutEffect("the keys of replies are not read", "reply.key.deserializer");
+        withoutEffect("the producer never blocks", "max.block.ms");
+        withoutEffect(
+                "each message is acknowledged when its record is written, and later messages do not wait for that",
                 "waitForWriteCompletion");
         withoutEffect(
-                "partitions follow from keys as with Kafka's own clients",
+                "records are always partitioned by key, as with Kafka's default partitioner",
                 "partitioner.ignore.keys partitioner.adaptive.partitioning.enable partitioner.availability.timeout.ms partitioner.rack.aware");
         withoutEffect(
-                "nothing polls: records come as the application asks for them",
+                "the consumer does not poll, but delivers records on demand",
                 "poll-timeout pause-if-no-requests max-queue-size-factor");
         withoutEffect(
-                "that is always so",
+                "this behaviour is always enabled",
                 "check.crcs internal.throw.on.fetch.stable.offset.unsupported exclude.internal.topics allow.auto.create.topics");
         withoutEffect(
-                "dead letters are written as the bytes that they were",
+                "dead letters keep their original bytes",
                 "dead-letter-queue.key.serializer dead-letter-queue.value.serializer dead-letter-queue.producer-client-id");
-        withoutEffect("the log tells of each state that is not kept", "checkpoint.unsynced-state-max-age.ms");
-        withoutEffect("records come from the leaders of their partitions", "client.rack");
-        withoutEffect("there are no transactions yet", "transaction.timeout.ms transaction.two.phase.commit.enable");
+        withoutEffect("every failure to save a state is logged", "checkpoint.unsynced-state-max-age.ms");
+        withoutEffect("the consumer always fetches from the partition leader", "client.rack");
         withoutEffect(
-                "codecs have their own defaults",
+                "transactions are not supported yet", "transaction.timeout.ms transaction.two.phase.commit.enable");
+        withoutEffect(
+                "each codec uses its default level",
                 "compression.gzip.level compression.lz4.level compression.zstd.level");
         withoutEffect(
                 "the client has no such metrics",
@@ -67,9 +69,9 @@ final class UnsupportedAttributes {
     }
 
     /**
-     * An attribute of a feature that this connector lacks. A name that ends in {@code *} stands for all that begin so.
+     * An attribute of a feature that this connector lacks. A name that ends in {@code *} is a prefix.
      *
-     * @param harmless the value that asks for nothing
+     * @param harmless the value that turns the feature off
      * @param isEssential whether running without the feature would be unsafe or wrong
      */
     record Missing(String name, Direction direction, String harmless, boolean isEssential, String advice) {
@@ -114,7 +116,7 @@ final class UnsupportedAttributes {
 
     private UnsupportedAttributes() {}
 
-    /** Why an attribute can be left out; empty if it cannot. */
+    /** Returns the reason why an attribute has no effect, or empty if it is not such an attribute. */
     static Optional<String> whyWithoutEffect(String name) {
         return Optional.ofNullable(WITHOUT_EFFECT.get(name));
     }

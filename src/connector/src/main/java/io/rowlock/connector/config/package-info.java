@@ -1,4 +1,4 @@
-/** TODO */
+/** Declares, resolves and validates channel attributes. */
 @NullMarked
 package io.rowlock.connector.config;
 

@@ -25,8 +25,8 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application's methods say of the payloads that they want. The runtime tells converters no more than the class: of a {@code
- * Record<Integer, Order>} that it is a {@link Record}. Thread-safe.
+ * Finds the methods and injection points that use a channel, and their generic types. The runtime passes only the raw
+ * class to a converter: {@link Record} for a {@code Record<Integer, Order>}. Thread-safe.
  */
 public final class ChannelSignatures {
 
@@ -37,7 +37,10 @@ public final class ChannelSignatures {
         this.beans = beans;
     }
 
-    /** The type as a method of the channel has it; {@code wanted} itself if that says all, or there is no such method. */
+    /**
+     * Returns {@code wanted} with the type arguments from the channel's method, or unchanged if it needs none or no
+     * method matches.
+     */
     Type genericType(String channel, Type wanted) {
         return wanted instanceof Class<?> type && type.getTypeParameters().length > 0
                 ? completed.computeIfAbsent(channel + " " + type.getName(), any -> {
@@ -47,7 +50,7 @@ public final class ChannelSignatures {
                 : wanted;
     }
 
-    /** Whom the channel's method names by {@link Keyed} to say what keys are; null if it names nobody. */
+    /** Returns the extractor that the channel's method selects with {@link Keyed}, or null. */
     public @Nullable Class<? extends KeyValueExtractor> extractor(String channel) {
         Parameter parameter = find(channel, KeyedMulti.class);
         Keyed keyed = parameter == null ? null : parameter.getAnnotation(Keyed.class);
@@ -113,7 +116,7 @@ public final class ChannelSignatures {
     private static <T> Stream<T> members(Supplier<T[]> declared) {
         try {
             return Arrays.stream(declared.get());
-        } catch (LinkageError somethingOptionalIsNotThere) {
+        } catch (LinkageError optionalDependencyMissing) {
             return Stream.empty();
         }
     }

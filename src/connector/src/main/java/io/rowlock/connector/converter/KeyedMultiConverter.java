@@ -15,9 +15,9 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes of records what a {@link KeyedMulti} can take. The runtime makes its streams behind the converters, where one record that has no
- * readable key, or no payload, would end those of all keys, whatever {@code failure-strategy} says. So the extractor that the runtime will
- * ask is asked here first, where that record alone fails. Thread-safe.
+ * Prepares records for a {@link KeyedMulti}. The runtime groups messages by key after the converters have run. There,
+ * one record with a bad key or no payload would fail the streams of all keys, regardless of {@code failure-strategy}.
+ * This class calls the same extractor earlier, so that only that record fails. Thread-safe.
  */
 final class KeyedMultiConverter {
 
@@ -35,10 +35,11 @@ final class KeyedMultiConverter {
     }
 
     /**
-     * The message with its payload as the method has it; null if that is null, which no stream can take.
+     * Returns the message with its payload converted, or null if the extracted value is null, which a stream cannot
+     * emit.
      *
      * @param wanted the method's {@code KeyedMulti<K, V>}
-     * @throws RuntimeException of any kind if key or payload cannot be read
+     * @throws RuntimeException of any kind if the key or the payload cannot be deserialized
      */
     @Nullable
     Message<?> convert(Message<?> in, IncomingKafkaRecordMetadata<?, ?> source, Type wanted) {
@@ -49,14 +50,15 @@ final class KeyedMultiConverter {
         KeyValueExtractor extractor =
                 streams == null ? extractor(source.getChannel(), readable, keyType, valueType) : streams.extractor;
         if (extractor == null) {
-            // The runtime finds none either and says so, or the method is one whose types only the runtime knows.
+            // Either the runtime finds no extractor either and reports that, or only the runtime knows the method's
+            // types.
             return readable;
         }
         Object key = extractor.extractKey(readable, keyType);
         if (extractor.extractValue(readable, valueType) == null) {
             return null;
         }
-        // As the runtime does, the first record that gets there decides for all.
+        // As in the runtime, the first record selects the extractor for the channel.
         channels.computeIfAbsent(source.getChannel(), any -> new ChannelGroups(extractor))
                 .trackKey(source.getChannel(), key);
         return readable;
@@ -77,26 +79,26 @@ final class KeyedMultiConverter {
                         .orElse(null);
     }
 
-    /** Those of one channel. */
+    /** The extractor and the keys seen so far of one channel. */
     private static final class ChannelGroups {
 
         private final KeyValueExtractor extractor;
-        /** Null once there were more than the runtime reads at a time. */
+        /** Null after the limit of concurrent streams was exceeded. */
         private @Nullable Set<@Nullable Object> keys = new HashSet<>();
 
         ChannelGroups(KeyValueExtractor extractor) {
             this.extractor = extractor;
         }
 
-        /** The runtime stops without a word when it has too many streams, so that somebody has to say it. */
+        /** Warns when there are too many keys, because the runtime would stall silently. */
         synchronized void trackKey(String channel, @Nullable Object key) {
             int most = Infrastructure.getBufferSizeS();
             if (keys != null && keys.add(key) && keys.size() > most) {
                 keys = null;
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "Channel {0} has had more than {1} keys: it stops if as many of its KeyedMulti do not end. The"
-                                + " system property mutiny.buffer-size.s allows more",
+                        "Channel {0} has seen more than {1} keys, and stalls if that many KeyedMulti streams stay open."
+                                + " Raise the limit with the system property mutiny.buffer-size.s",
                         channel,
                         most);
             }

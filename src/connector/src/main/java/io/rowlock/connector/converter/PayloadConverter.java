@@ -6,6 +6,7 @@ import io.rowlock.connector.IncomingKafkaRecordBatchMetadata;
 import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.Record;
 import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.MessageConverter;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
@@ -22,8 +23,8 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives methods what they want of a record: its payload as their parameter has it, a {@link Record} with the key, too, or a {@link
- * ConsumerRecord} with all there is; and on channels with {@code batch} lists of these, or {@link ConsumerRecords}.
+ * Converts a message to the parameter type of its method: a payload type, a {@link Record} or a {@link ConsumerRecord}.
+ * With {@code batch=true}, it converts to a list of these or to {@link ConsumerRecords}.
  */
 @ApplicationScoped
 public class PayloadConverter implements MessageConverter {
@@ -55,10 +56,11 @@ public class PayloadConverter implements MessageConverter {
             return true;
         }
         Class<?> type = RecordConverter.rawClass(isBatch(in) ? RecordConverter.typeArgument(target, 0) : target);
-        return RecordConverter.isRecord(type) || (source.decoder().defersPayloads() && (type != null || isBatch(in)));
+        return RecordConverter.isRecord(type)
+                || (ApiAccess.get().decoderOf(source).defersPayloads() && (type != null || isBatch(in)));
     }
 
-    /** A record that has nothing for the streams of a {@link KeyedMulti} is done, and the runtime goes on with the next. */
+    /** Acknowledges and skips a record that has no value for a {@link KeyedMulti}. */
     @Override
     public Uni<Message<?>> convertUni(Message<?> in, Type target) {
         Uni<Message<?>> converted = MessageConverter.super.convertUni(in, target);
@@ -71,7 +73,7 @@ public class PayloadConverter implements MessageConverter {
                 : converted;
     }
 
-    /** Null for a record that has nothing for the streams of a {@link KeyedMulti}. */
+    /** Returns null for a record that has no value for a {@link KeyedMulti}. */
     @Override
     public @Nullable Message<?> convert(Message<?> in, Type target) {
         RecordConverter records = Objects.requireNonNull(reader);

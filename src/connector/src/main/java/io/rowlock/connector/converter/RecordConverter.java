@@ -8,6 +8,7 @@ import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.KafkaTypes;
 import io.rowlock.connector.compat.SmallRyeRecords;
 import io.rowlock.connector.serde.TypedReader;
+import io.rowlock.connector.support.ApiAccess;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -16,18 +17,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes of a record what a method wants: its payload, a {@link Record}, or a {@link ConsumerRecord}, each with the types that the method
- * says. What a channel's deserializers have read already stays as it is. Thread-safe.
+ * Converts one record to a payload, a {@link Record} or a {@link ConsumerRecord} with the types in a method's
+ * signature. Keys and payloads that the channel's deserializers have read stay unchanged. Thread-safe.
  */
 public final class RecordConverter {
 
+    private final ApiAccess api = ApiAccess.get();
     private final TypedReader reader;
 
     public RecordConverter(BeanManager beans) {
         reader = new TypedReader(beans);
     }
 
-    /** Whether methods may want this of any record, however its payload is read. */
+    /** Whether this is a record wrapper type, which needs conversion even if the channel has deserializers. */
     static boolean isRecord(@Nullable Class<?> type) {
         return type == Record.class || type == ConsumerRecord.class || isForeignRecord(type);
     }
@@ -38,7 +40,7 @@ public final class RecordConverter {
                 || ForeignTypes.is(type, ForeignTypes.CONSUMER_RECORD);
     }
 
-    /** @throws SerializationException if the bytes are something else */
+    /** @throws SerializationException if the bytes cannot be deserialized as the type */
     @Nullable
     Object read(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
         Class<?> kind = rawClass(type);
@@ -51,7 +53,7 @@ public final class RecordConverter {
             return SmallRyeRecords.record(key(source, keyType), value(source, valueType));
         }
         if (ForeignTypes.HAS_KAFKA && ForeignTypes.is(kind, ForeignTypes.CONSUMER_RECORD)) {
-            return KafkaTypes.consumerRecord(source.source(), key(source, keyType), value(source, valueType));
+            return KafkaTypes.consumerRecord(api.recordOf(source), key(source, keyType), value(source, valueType));
         }
         return kind == ConsumerRecord.class
                 ? consumerRecord(source, keyType, valueType)
@@ -61,21 +63,21 @@ public final class RecordConverter {
     /**
      * Kafka's {@code ConsumerRecords}, with the types that {@code type} has as arguments.
      *
-     * @throws SerializationException if the bytes are something else
+     * @throws SerializationException if the bytes cannot be deserialized as the types
      */
     Object kafkaRecords(List<IncomingKafkaRecordMetadata<?, ?>> sources, Type type) {
         List<Object> records = new ArrayList<>();
         for (IncomingKafkaRecordMetadata<?, ?> source : sources) {
             records.add(KafkaTypes.consumerRecord(
-                    source.source(), key(source, typeArgument(type, 0)), value(source, typeArgument(type, 1))));
+                    api.recordOf(source), key(source, typeArgument(type, 0)), value(source, typeArgument(type, 1))));
         }
         return KafkaTypes.consumerRecords(records);
     }
 
     /**
-     * The record with all there is.
+     * Returns the record as a {@link ConsumerRecord}.
      *
-     * @throws SerializationException if the bytes are something else
+     * @throws SerializationException if the bytes cannot be deserialized as the types
      */
     ConsumerRecord<Object, Object> consumerRecord(
             IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type keyType, @Nullable Type valueType) {
@@ -89,27 +91,27 @@ public final class RecordConverter {
                 source.getHeaders());
     }
 
-    /** @throws SerializationException if the bytes are something else */
+    /** @throws SerializationException if the bytes cannot be deserialized as the type */
     public @Nullable Object key(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
         Class<?> wanted = rawClass(type);
-        return wanted == null || !source.decoder().defersKeys()
+        return wanted == null || !api.decoderOf(source).defersKeys()
                 ? source.getKey()
-                : source.decoder().keyAs(source.source(), wanted);
+                : api.decoderOf(source).keyAs(api.recordOf(source), wanted);
     }
 
-    /** @throws SerializationException if the bytes are something else */
+    /** @throws SerializationException if the bytes cannot be deserialized as the type */
     @Nullable
     Object value(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
-        return type == null || rawClass(type) == null || !source.decoder().defersPayloads()
+        return type == null || rawClass(type) == null || !api.decoderOf(source).defersPayloads()
                 ? source.getRecord().value()
-                : source.decoder().valueAs(source.source(), bytes -> reader.read(bytes, type));
+                : api.decoderOf(source).valueAs(api.recordOf(source), bytes -> reader.read(bytes, type));
     }
 
     static @Nullable Type typeArgument(@Nullable Type type, int index) {
         return type instanceof ParameterizedType parameterized ? parameterized.getActualTypeArguments()[index] : null;
     }
 
-    /** Null for a type that says too little to go by. */
+    /** Returns the raw class, or null for {@code Object}, a wildcard or a type variable. */
     public static @Nullable Class<?> rawClass(@Nullable Type type) {
         if (type instanceof ParameterizedType parameterized) {
             return rawClass(parameterized.getRawType());

@@ -1,4 +1,4 @@
-/** TODO */
+/** Converts messages to the parameter types of the application's methods. */
 @NullMarked
 package io.rowlock.connector.converter;
 

@@ -2,8 +2,9 @@ package io.rowlock.connector.fault;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
-import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.support.HeaderText;
 import io.rowlock.ports.Clock;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -15,8 +16,9 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 
 /**
- * Has failed records come again later, by way of topics whose names end with how long they wait there. After the last attempt, or when the
- * next one would be too late, they become dead letters. Others do not wait for them, so that the order is lost.
+ * Implements {@code failure-strategy=delayed-retry-topic}: writes a failed record to a retry topic, whose name ends
+ * with its delay. A record goes to the dead-letter topic after the last retry, or if the next retry would exceed the
+ * timeout. Later records do not wait, so the order is lost.
  */
 public final class DelayedRetryStrategy implements FailureStrategy {
 
@@ -34,7 +36,10 @@ public final class DelayedRetryStrategy implements FailureStrategy {
     private final Clock clock;
 
     DelayedRetryStrategy(
-            RowlockIncomingConfiguration config, FailedRecordWriter records, FailureStrategy deadLetters, Clock clock) {
+            ConnectorAttributesIncomingConfiguration config,
+            FailedRecordWriter records,
+            FailureStrategy deadLetters,
+            Clock clock) {
         this.records = records;
         this.deadLetters = deadLetters;
         this.clock = clock;
@@ -43,7 +48,7 @@ public final class DelayedRetryStrategy implements FailureStrategy {
         timeoutMillis = config.getDelayedRetryTopicTimeout();
     }
 
-    private static List<String> topics(RowlockIncomingConfiguration config) {
+    private static List<String> topics(ConnectorAttributesIncomingConfiguration config) {
         String channel = TopicSelection.baseChannelName(config.getChannel());
         List<String> topics = config.getDelayedRetryTopicTopics()
                 .map(names -> Arrays.stream(names.split(",")).map(String::strip).toList())
@@ -54,12 +59,12 @@ public final class DelayedRetryStrategy implements FailureStrategy {
         return topics;
     }
 
-    /** How long records wait in a topic, as its name says. */
+    /** Parses the delay from the name of a retry topic. */
     public static Duration delay(String topic) {
         String end = topic.substring(topic.lastIndexOf('_') + 1);
         if (!end.matches("\\d{1,10}")) {
-            throw new IllegalArgumentException(
-                    "a topic for retries ends with milliseconds, as orders_retry_5000, and '" + topic + "' does not");
+            throw new IllegalArgumentException("the name of the retry topic '" + topic
+                    + "' must end with its delay in milliseconds, as in orders_retry_5000");
         }
         return Duration.ofMillis(Long.parseLong(end));
     }
@@ -87,11 +92,10 @@ public final class DelayedRetryStrategy implements FailureStrategy {
         }
         List<RecordHeader> headers = FailedRecordWriter.failureHeaders(record, PREFIX, reason);
         if (count > 0) {
-            // What is told is where the record was at first.
+            // The headers keep the record's original topic, partition and offset.
             Stream.of("topic", "partition", "offset")
                     .map(PREFIX::concat)
-                    .forEach(name ->
-                            FailedRecordWriter.replaceHeader(headers, name, FailedRecordWriter.text(record, name)));
+                    .forEach(name -> FailedRecordWriter.replaceHeader(headers, name, HeaderText.first(record, name)));
         }
         FailedRecordWriter.replaceHeader(headers, COUNT, Long.toString(count + 1));
         FailedRecordWriter.replaceHeader(headers, FIRST_TIME, Long.toString(first));
@@ -101,7 +105,7 @@ public final class DelayedRetryStrategy implements FailureStrategy {
     }
 
     private static long longHeader(IncomingRecord record, String name, long otherwise) {
-        String text = FailedRecordWriter.text(record, name);
+        String text = HeaderText.first(record, name);
         return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : otherwise;
     }
 

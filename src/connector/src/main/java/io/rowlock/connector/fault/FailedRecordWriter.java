@@ -21,15 +21,15 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records that were not processed to other topics, byte for byte and with all their headers, and says in further headers why and
- * where they come from. Thread-safe.
+ * Writes failed records to dead-letter and retry topics. It keeps their bytes and headers, and adds headers with the
+ * reason and the origin. Thread-safe.
  */
-public final class FailedRecordWriter {
+final class FailedRecordWriter {
 
     private static final System.Logger LOG = System.getLogger(FailedRecordWriter.class.getName());
 
     private static final int RECORD_BYTES_MAX = 100 << 20;
-    /** Of what an exception says: some carry all that was sent. */
+    /** The maximum length of an exception message in a header. Some messages contain the whole payload. */
     private static final int TEXT_MAX = 1_000;
 
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
@@ -38,7 +38,7 @@ public final class FailedRecordWriter {
     private final AuxiliaryTopics topics;
 
     FailedRecordWriter(RowlockClient client) {
-        // How large a record may be is for the topic to say: it was not too large for the one that it comes from.
+        // Leave the size limit to the target topic, because the source topic already accepted the record.
         this.producer = client.producer(
                 ProducerConfig.defaults().withBufferBytes(RECORD_BYTES_MAX).withRecordBytesMax(RECORD_BYTES_MAX));
         this.topics = new AuxiliaryTopics(client.admin());
@@ -49,9 +49,9 @@ public final class FailedRecordWriter {
     }
 
     /**
-     * The headers of a record, and those that say what happened to it.
+     * Returns the record's headers, followed by headers that describe the failure.
      *
-     * @param prefix of their names; what a record has of these from before is replaced
+     * @param prefix the prefix of the added header names. Existing headers with these names are replaced
      */
     static List<RecordHeader> failureHeaders(IncomingRecord record, String prefix, Throwable reason) {
         List<RecordHeader> headers = new ArrayList<>(record.headers());
@@ -77,21 +77,6 @@ public final class FailedRecordWriter {
         }
     }
 
-    /** What a header says; null if there is none. */
-    public static @Nullable String text(IncomingRecord record, String name) {
-        return text(record.headers(), name);
-    }
-
-    public static @Nullable String text(List<RecordHeader> headers, String name) {
-        for (RecordHeader header : headers) {
-            byte[] value = header.value();
-            if (value != null && header.name().equals(name)) {
-                return new String(value, UTF_8);
-            }
-        }
-        return null;
-    }
-
     private static String text(Throwable failure) {
         String message = failure.getMessage();
         String text = message == null ? failure.toString() : message;
@@ -99,17 +84,17 @@ public final class FailedRecordWriter {
     }
 
     /**
-     * Completes when the record is kept there.
+     * Writes the record, and completes when the broker has acknowledged it.
      *
-     * @param metadata what the application said with the nack: {@link OutgoingKafkaRecordMetadata} goes before all else
+     * @param metadata the nack's metadata. An {@link OutgoingKafkaRecordMetadata} in it overrides the defaults
      */
     Uni<Void> write(IncomingRecord record, String topic, List<RecordHeader> headers, Metadata metadata) {
-        OutgoingKafkaRecordMetadata<?> wanted = ForeignTypes.outgoing(metadata);
-        String target = wanted == null || wanted.getTopic() == null ? topic : wanted.getTopic();
-        LOG.log(System.Logger.Level.WARNING, "{0} was not processed, and goes to {1}", record, target);
+        OutgoingKafkaRecordMetadata<?> overrides = ForeignTypes.outgoing(metadata);
+        String target = overrides == null || overrides.getTopic() == null ? topic : overrides.getTopic();
+        LOG.log(System.Logger.Level.WARNING, "Processing of {0} failed; writing it to topic {1}", record, target);
         return topics.ensureExists(target, record.topic())
                 .chain(partitions -> producer.send(copy(
-                        record, target, record.partition() < partitions ? record.partition() : -1, headers, wanted)))
+                        record, target, record.partition() < partitions ? record.partition() : -1, headers, overrides)))
                 .replaceWithVoid();
     }
 
@@ -118,20 +103,20 @@ public final class FailedRecordWriter {
             String topic,
             int partition,
             List<RecordHeader> headers,
-            @Nullable OutgoingKafkaRecordMetadata<?> wanted) {
+            @Nullable OutgoingKafkaRecordMetadata<?> overrides) {
         List<RecordHeader> all = new ArrayList<>(headers);
         Object key = null;
         Instant time = null;
-        int place = partition;
-        if (wanted != null) {
-            all.addAll(wanted.getHeaders());
-            key = wanted.getKey();
-            time = wanted.getTimestamp();
-            place = wanted.getPartition() < 0 ? partition : wanted.getPartition();
+        int targetPartition = partition;
+        if (overrides != null) {
+            all.addAll(overrides.getHeaders());
+            key = overrides.getKey();
+            time = overrides.getTimestamp();
+            targetPartition = overrides.getPartition() < 0 ? partition : overrides.getPartition();
         }
         return new OutgoingRecord(
                 topic,
-                place < 0 ? null : place,
+                targetPartition < 0 ? null : targetPartition,
                 time == null ? null : time.toEpochMilli(),
                 key == null ? record.key() : DefaultSerde.write(key),
                 record.value(),

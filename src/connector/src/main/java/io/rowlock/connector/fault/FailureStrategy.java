@@ -3,8 +3,8 @@ package io.rowlock.connector.fault;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.FailureHandler;
-import io.rowlock.connector.RowlockIncomingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.ports.SystemClock;
 import io.smallrye.mutiny.Uni;
@@ -13,23 +13,29 @@ import java.util.Map;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 
-/** What becomes of a record that the application could not process: what comes with the connector. */
+/**
+ * A {@link FailureHandler} that also names the topics that it uses. Creates the handler for a channel's
+ * {@code failure-strategy}.
+ */
 @FunctionalInterface
 public interface FailureStrategy extends FailureHandler {
 
-    /** Topics that the channel is to read, too, each record after the time that {@link DelayedRetryStrategy#delay} says. */
+    /** Returns the retry topics, which the channel also consumes, each with its {@link DelayedRetryStrategy#delay}. */
     default List<String> retryTopics() {
         return List.of();
     }
 
-    /** Topics that it writes to by itself: a channel that read them would never be done with a record that fails. */
+    /**
+     * Returns the topics that the strategy writes to. A pattern must exclude them, or a failing record would loop
+     * forever.
+     */
     default Set<String> outputTopics() {
         return Set.of();
     }
 
     /** @throws IllegalArgumentException for a strategy that does not exist */
     static FailureStrategy of(
-            RowlockIncomingConfiguration config,
+            ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             RowlockClient client,
             ApplicationBeans beans) {
@@ -65,13 +71,14 @@ public interface FailureStrategy extends FailureHandler {
         return (record, reason, metadata) -> {
             log.log(
                     System.Logger.Level.WARNING,
-                    "Channel " + channel + " ignores that " + record + " was not processed",
+                    "Channel " + channel + ": skipping the failed record " + record + " (failure-strategy=ignore)",
                     reason);
             return Uni.createFrom().voidItem();
         };
     }
 
-    private static FailureStrategy deadLetters(RowlockIncomingConfiguration config, FailedRecordWriter records) {
+    private static FailureStrategy deadLetters(
+            ConnectorAttributesIncomingConfiguration config, FailedRecordWriter records) {
         String topic = config.getDeadLetterQueueTopic()
                 .orElse("dead-letter-topic-" + TopicSelection.baseChannelName(config.getChannel()));
         return new FailureStrategy() {

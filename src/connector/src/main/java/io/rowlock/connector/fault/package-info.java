@@ -1,4 +1,4 @@
-/** TODO */
+/** Implements the failure strategies, including dead-letter and retry topics. */
 @NullMarked
 package io.rowlock.connector.fault;
 

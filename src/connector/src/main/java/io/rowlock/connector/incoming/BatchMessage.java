@@ -1,9 +1,9 @@
 package io.rowlock.connector.incoming;
 
 import io.rowlock.connector.IncomingKafkaRecord;
-import io.rowlock.connector.IncomingKafkaRecordBatchMetadata;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeMetadata;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.providers.locals.LocalContextMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,10 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several records as one message: what is said of it is said of each. Its payload is a list; where payloads are to be read as a method wants
- * them it is an array of their bytes, which is no list, so that the runtime asks for a conversion.
+ * Combines several records into one message, whose ack or nack applies to each of them.
+ *
+ * <p>The payload is a list. If the channel has no value deserializer, it is an array of byte arrays instead. That is
+ * not a list, so the runtime calls a converter, which deserializes the payloads as the method's type.
  */
 final class BatchMessage {
 
@@ -26,13 +28,12 @@ final class BatchMessage {
     static Message<Object> of(List<IncomingKafkaRecord<Object, Object>> records, LocalContextMetadata context) {
         List<@Nullable Object> payloads = new ArrayList<>();
         records.forEach(record -> payloads.add(record.getPayload()));
-        boolean isRaw = records.get(0).source().decoder().defersPayloads();
+        ApiAccess api = ApiAccess.get();
+        boolean isRaw = api.decoderOf(api.metadataOf(records.get(0))).defersPayloads();
         Metadata metadata = Metadata.of(
-                new IncomingKafkaRecordBatchMetadata<>(
-                        records.stream().map(IncomingKafkaRecord::source).toList()),
-                context);
+                api.batchMetadata(records.stream().map(api::metadataOf).toList()), context);
         Object smallRyes = ForeignTypes.HAS_SMALLRYE_METADATA
-                ? SmallRyeMetadata.batch(records.get(0).source().getChannel(), records)
+                ? SmallRyeMetadata.batch(api.metadataOf(records.get(0)).getChannel(), records)
                 : null;
         return Message.of(
                 isRaw ? payloads.toArray(byte[][]::new) : payloads,

@@ -1,6 +1,7 @@
 package io.rowlock.connector.incoming;
 
 import io.rowlock.connector.IncomingKafkaRecord;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -14,8 +15,8 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 
 /**
- * Gives each message of a channel to several methods. It is acknowledged when all of them have acknowledged it, and has failed as soon as one
- * says so. Thread-safe.
+ * Delivers each message of a channel to several methods. A message is acknowledged when all methods have acknowledged
+ * it, and nacked when the first one nacks it. Thread-safe.
  */
 public final class Broadcast {
 
@@ -26,15 +27,17 @@ public final class Broadcast {
     private Broadcast() {}
 
     /**
-     * May be subscribed to several times. Begins to read when all {@code methods} have subscribed: what the first acknowledged before that, the
-     * others would never get.
+     * Returns a stream for several subscribers. It starts when all {@code methods} have subscribed, because a late
+     * method would miss the messages that were already acknowledged.
      *
-     * @param patience for how long the first waits for them: one that passes messages on subscribes only when somebody asks for those
+     * @param subscribeTimeout how long to wait for all methods. A processor subscribes only when its own output is
+     *     requested
      */
-    public static Multi<? extends Message<?>> of(Multi<? extends Message<?>> messages, int methods, Duration patience) {
+    public static Multi<? extends Message<?>> of(
+            Multi<? extends Message<?>> messages, int methods, Duration subscribeTimeout) {
         CompletableFuture<Boolean> begin = new CompletableFuture<>();
         Multi<? extends Message<?>> copies = copies(Uni.createFrom()
-                .completionStage(() -> begin.completeOnTimeout(false, patience.toNanos(), TimeUnit.NANOSECONDS))
+                .completionStage(() -> begin.completeOnTimeout(false, subscribeTimeout.toNanos(), TimeUnit.NANOSECONDS))
                 .onItem()
                 .<Message<?>>transformToMulti(withAll -> messages));
         AtomicInteger missing = new AtomicInteger(methods);
@@ -51,7 +54,7 @@ public final class Broadcast {
         Multi<Shared> all = messages.map(message -> broadcast.new Shared(message))
                 .broadcast()
                 .toAllSubscribers();
-        // Whoever joins counts from when it gets messages: none may wait for somebody who never had it.
+        // A subscriber counts only while it receives messages, so that no message waits for one that never got it.
         return all.onSubscription()
                 .invoke(broadcast.subscribers::incrementAndGet)
                 .onTermination()
@@ -62,7 +65,7 @@ public final class Broadcast {
     private final class Shared {
 
         private final Message<?> message;
-        /** How many have not acknowledged it; zero until the first one gets it. */
+        /** The number of subscribers that have not acknowledged the message. Zero until the first one receives it. */
         private final AtomicInteger missing = new AtomicInteger();
 
         private final AtomicBoolean hasFailed = new AtomicBoolean();
@@ -72,17 +75,18 @@ public final class Broadcast {
             this.message = message;
         }
 
-        /** For one subscriber after the other. */
+        /** Called for one subscriber at a time. */
         Message<?> copy() {
             missing.compareAndSet(0, subscribers.get());
             AtomicBoolean isAcknowledged = new AtomicBoolean();
-            // One that says it twice must not speak for another.
+            // A repeated ack must not count for another subscriber.
             Function<Metadata, CompletionStage<Void>> ack =
                     with -> isAcknowledged.compareAndSet(false, true) && missing.decrementAndGet() == 0
                             ? message.ack(with)
                             : CompletableFuture.completedStage(null);
+            ApiAccess api = ApiAccess.get();
             return message instanceof IncomingKafkaRecord<?, ?> record
-                    ? record.answeredBy(ack, this::fail)
+                    ? api.message(api.metadataOf(record), record.getMetadata(), ack, this::fail)
                     : Message.of(message.getPayload(), message.getMetadata(), ack, this::fail);
         }
 
@@ -98,7 +102,7 @@ public final class Broadcast {
             } else {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "A message that has failed already failed for another method",
+                        "Ignoring a nack of a broadcast message that another method has already nacked",
                         reason);
             }
             return failure;

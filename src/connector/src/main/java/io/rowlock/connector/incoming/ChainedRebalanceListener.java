@@ -6,7 +6,10 @@ import io.rowlock.client.TopicPartition;
 import io.smallrye.mutiny.Uni;
 import java.util.Set;
 
-/** The channel's own, and then the application's: what is revoked is committed when the second one hears of it. */
+/**
+ * Calls two listeners in order. The channel's listener is first, so revoked partitions are committed before the
+ * application's runs.
+ */
 record ChainedRebalanceListener(RebalanceListener first, RebalanceListener second) implements RebalanceListener {
 
     @Override

@@ -15,6 +15,7 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
+import io.rowlock.connector.support.ApiAccess;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
 import io.smallrye.mutiny.Multi;
@@ -31,10 +32,13 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/** What a channel reads with one consumer: from its records to messages, and from what the application says of them to commits. */
+/**
+ * Turns the records of one consumer into messages, and passes their acks and nacks to the committer and the failure
+ * strategy.
+ */
 final class ChannelSource {
 
-    /** What all intakes of a channel share. */
+    /** The parts that all sources of a channel share. */
     record Shared(
             String channel,
             String group,
@@ -47,30 +51,32 @@ final class ChannelSource {
             ChannelMetrics metrics,
             java.util.function.Consumer<Throwable> failChannel) {}
 
-    /** Records that were there together, with what was known of their partitions then. */
+    /** Records of one poll, with the partitions that were assigned at that time. */
     private record Batch(
             List<IncomingRecord> records,
             Map<TopicPartition, PartitionAckTracker> partitions,
             Function<IncomingRecord, Decoded> decoder) {}
 
-    /** A record that is this consumer's to give to the application, and what comes of that. */
+    /** A record of an assigned partition that is tracked and ready for delivery. */
     private record AdmittedRecord(
             IncomingRecord record, DeliveredRecord delivery, Function<IncomingRecord, Decoded> decoder) {}
 
-    /** Makes a message when the application asks for the next one: until then its partition may go to somebody else. Null for none. */
+    /**
+     * Creates a message only on demand, because its partition may be revoked until then. Yields null for no message.
+     */
     interface LazyMessage extends Supplier<Uni<? extends @Nullable Message<?>>> {}
 
     private final Shared shared;
-    private final ChannelCommitter commits;
+    private final ChannelCommitter committer;
     private final Consumer consumer;
 
-    ChannelSource(Shared shared, ChannelCommitter commits, Consumer consumer) {
+    ChannelSource(Shared shared, ChannelCommitter committer, Consumer consumer) {
         this.shared = shared;
-        this.commits = commits;
+        this.committer = committer;
         this.consumer = consumer;
     }
 
-    /** A message for each record. Begins to read when subscribed to, once. */
+    /** Emits one message for each record, for one subscriber. Consumption starts on subscription. */
     Multi<LazyMessage> messages(int recordsMax) {
         Ordering ordering = shared.ordering();
         return ordering == null
@@ -80,29 +86,30 @@ final class ChannelSource {
     }
 
     private Multi<IncomingKafkaRecord<Object, Object>> orderedMessages(Ordering ordering, int recordsMax) {
-        KeyOrderedDispatcher<AdmittedRecord, IncomingKafkaRecord<Object, Object>> lanes = new KeyOrderedDispatcher<>(
-                turn -> ordering.orderingKey(turn.record()),
-                (turn, over) -> message(turn, over),
-                ordering.maxConcurrency(),
-                2 * recordsMax,
-                shared.context());
-        return lanes.dispatch(decoded(batches(recordsMax)).map(this::admitAll));
+        KeyOrderedDispatcher<AdmittedRecord, IncomingKafkaRecord<Object, Object>> dispatcher =
+                new KeyOrderedDispatcher<>(
+                        admitted -> ordering.orderingKey(admitted.record()),
+                        this::message,
+                        ordering.maxConcurrency(),
+                        2 * recordsMax,
+                        shared.context());
+        return dispatcher.dispatch(decoded(batches(recordsMax)).map(this::admitAll));
     }
 
-    /** They are noted in the order of their offsets, in which their turns need not come. */
+    /** Tracks the records in offset order, although they may be dispatched in another order. */
     private List<AdmittedRecord> admitAll(Batch batch) {
-        List<AdmittedRecord> turns = new ArrayList<>();
+        List<AdmittedRecord> queued = new ArrayList<>();
         for (IncomingRecord record : batch.records()) {
-            AdmittedRecord turn = admit(record, batch);
-            if (turn != null) {
-                turn.delivery().release();
-                turns.add(turn);
+            AdmittedRecord admitted = admit(record, batch);
+            if (admitted != null) {
+                admitted.delivery().release();
+                queued.add(admitted);
             }
         }
-        return turns;
+        return queued;
     }
 
-    /** As {@link #messages}, with all records that are there in one. */
+    /** Like {@link #messages}, with all available records in one message. */
     Multi<LazyMessage> batchMessages(int recordsMax) {
         return decoded(batches(recordsMax)).map(this::batchMessage);
     }
@@ -120,13 +127,13 @@ final class ChannelSource {
     }
 
     /**
-     * As {@link #messages}, each not before its record is so old.
+     * Like {@link #messages}, but delays each record until it has reached {@code age}.
      *
-     * @param inLists whether the application gets lists, as from {@link #batchMessages}; here each has one record
+     * @param asBatches whether to emit batch messages, each with one record
      */
-    Multi<LazyMessage> delayedMessages(Duration age, boolean inLists) {
+    Multi<LazyMessage> delayedMessages(Duration age, boolean asBatches) {
         Multi<Batch> single = batches(1).onItem().transformToUniAndConcatenate(batch -> {
-            Duration rest = commits.remainingDelay(batch.records().get(0).timestampMillis(), age);
+            Duration rest = committer.remainingDelay(batch.records().get(0).timestampMillis(), age);
             Uni<Batch> now = Uni.createFrom().item(batch);
             return rest.isZero()
                     ? now
@@ -136,7 +143,7 @@ final class ChannelSource {
                             .by(rest)
                             .emitOn(shared.context());
         });
-        return inLists ? decoded(single).map(this::batchMessage) : oneByOne(decoded(single));
+        return asBatches ? decoded(single).map(this::batchMessage) : oneByOne(decoded(single));
     }
 
     private Multi<LazyMessage> oneByOne(Multi<Batch> batches) {
@@ -147,8 +154,8 @@ final class ChannelSource {
 
     private Multi<Batch> batches(int recordsMax) {
         return consumer.batches(recordsMax)
-                // On the client's event loop, where partitions come and go.
-                .map(records -> new Batch(records, commits.partitions(), shared.decoder()::decode))
+                // Runs on the client's event loop, where the assignment changes.
+                .map(records -> new Batch(records, committer.partitions(), shared.decoder()::decode))
                 .onItem()
                 .transformToUniAndConcatenate(
                         batch -> Uni.createFrom().item(batch).emitOn(shared.context()))
@@ -171,18 +178,18 @@ final class ChannelSource {
     }
 
     private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(IncomingRecord record, Batch batch) {
-        AdmittedRecord turn = admit(record, batch);
-        return turn == null ? Uni.createFrom().nullItem() : message(turn, () -> {});
+        AdmittedRecord admitted = admit(record, batch);
+        return admitted == null ? Uni.createFrom().nullItem() : message(admitted, () -> {});
     }
 
-    /** Null if others have the record, or had it. */
+    /** Starts tracking a record. Returns null if its partition is revoked, or if the previous owner acknowledged it. */
     private @Nullable AdmittedRecord admit(IncomingRecord record, Batch batch) {
         PartitionAckTracker partition = batch.partitions().get(record.topicPartition());
         if (partition == null || partition.isRevoked()) {
             return null;
         }
         boolean wasDoneBefore = partition.wasAckedByPreviousOwner(record.offset());
-        DeliveredRecord delivery = commits.deliver(partition, record.offset());
+        DeliveredRecord delivery = committer.deliver(partition, record.offset());
         if (wasDoneBefore) {
             delivery.markDone();
             return null;
@@ -191,25 +198,25 @@ final class ChannelSource {
     }
 
     /**
-     * What the application gets of a record, with which it counts as busy from here on; null if others have it by now, or it cannot be read.
+     * Creates the message for a record, which is in process from now on. Yields null if the partition was revoked
+     * meanwhile, or if the record cannot be deserialized.
      *
-     * @param over run when the application is done with it
+     * @param onProcessed runs when the application has finished the record
      */
-    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(AdmittedRecord turn, Runnable over) {
-        DeliveredRecord delivery = turn.delivery();
-        commits.begin(delivery);
+    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(AdmittedRecord admitted, Runnable onProcessed) {
+        DeliveredRecord delivery = admitted.delivery();
+        committer.begin(delivery);
         if (delivery.partition().isRevoked()) {
             delivery.release();
             return Uni.createFrom().nullItem();
         }
         shared.metrics().processingStarted();
         try {
-            return Uni.createFrom().item(newMessage(turn, over));
+            return Uni.createFrom().item(newMessage(admitted, onProcessed));
         } catch (RuntimeException e) {
-            // It cannot be read, or the application's commit strategy has no metadata for it.
-            // The next one comes when this is over: a topic full of such records must not fill a buffer with dead
-            // letters.
-            return fail(delivery, turn.record(), e, Metadata.empty())
+            // Deserialization or the commit handler's metadata failed. The next record waits for the failure strategy,
+            // so that a topic full of bad records cannot fill the producer's buffer with dead letters.
+            return fail(delivery, admitted.record(), e, Metadata.empty())
                     .onFailure()
                     .recoverWithUni(Uni.createFrom().nothing())
                     .emitOn(shared.context())
@@ -217,20 +224,20 @@ final class ChannelSource {
         }
     }
 
-    private IncomingKafkaRecord<Object, Object> newMessage(AdmittedRecord turn, Runnable over) {
-        IncomingRecord record = turn.record();
-        DeliveredRecord delivery = turn.delivery();
-        // First of all, since it is to hear of what cannot be read as well.
-        List<Object> applications = commits.metadata(record);
+    private IncomingKafkaRecord<Object, Object> newMessage(AdmittedRecord admitted, Runnable onProcessed) {
+        IncomingRecord record = admitted.record();
+        DeliveredRecord delivery = admitted.delivery();
+        // Call the commit handler first, because it must also see records that fail to deserialize.
+        List<Object> handlerMetadata = committer.metadata(record);
         RecordDecoder decoder = shared.decoder();
-        Decoded decoded = turn.decoder().apply(record);
-        IncomingRecord open = decoded.record();
+        Decoded decoded = admitted.decoder().apply(record);
+        IncomingRecord unwrapped = decoded.record();
         Object key = decoded.key();
         Object value = decoded.value();
         IncomingKafkaRecordMetadata<Object, Object> source =
-                new IncomingKafkaRecordMetadata<>(open, shared.channel(), decoder, key, value);
+                ApiAccess.get().recordMetadata(unwrapped, shared.channel(), decoder, key, value);
         List<Object> metadata = new ArrayList<>(List.of(source, shared.context().newContext()));
-        metadata.addAll(applications);
+        metadata.addAll(handlerMetadata);
         if (ForeignTypes.HAS_SMALLRYE_METADATA && shared.addsSmallRyeMetadata()) {
             metadata.add(SmallRyeMetadata.incoming(source));
         }
@@ -238,42 +245,44 @@ final class ChannelSource {
         if (trace != null) {
             metadata.add(trace);
         }
-        CloudEventMetadata<Object> event = decoder.event(open, key, value);
+        CloudEventMetadata<Object> event = decoder.event(unwrapped, key, value);
         if (event != null) {
             metadata.add(event);
         }
-        return new IncomingKafkaRecord<>(
-                source,
-                Metadata.from(metadata),
-                any -> {
-                    recordOutcome(delivery, record, null);
-                    return commits.done(delivery, record).whenComplete((done, failure) -> {
-                        over.run();
-                        if (failure != null) {
-                            // The runtime asks for no further messages then: others are to have the partitions.
-                            shared.failChannel().accept(failure);
-                        }
-                    });
-                },
-                (reason, with) ->
-                        fail(delivery, record, reason, with).invoke(over).subscribeAsCompletionStage());
+        return ApiAccess.get()
+                .message(
+                        source,
+                        Metadata.from(metadata),
+                        any -> {
+                            recordOutcome(delivery, record, null);
+                            return committer.done(delivery, record).whenComplete((done, failure) -> {
+                                onProcessed.run();
+                                if (failure != null) {
+                                    // The runtime requests no more messages after this, so release the partitions.
+                                    shared.failChannel().accept(failure);
+                                }
+                            });
+                        },
+                        (reason, with) -> fail(delivery, record, reason, with)
+                                .invoke(onProcessed)
+                                .subscribeAsCompletionStage());
     }
 
-    /** An application may say twice what came of a message. */
+    /** Records metrics only for the first outcome, because an application may ack or nack a message twice. */
     private void recordOutcome(DeliveredRecord delivery, IncomingRecord record, @Nullable Throwable failure) {
         if (delivery.isFirstOutcome()) {
             shared.metrics().processingEnded(record.topic(), delivery.startNanos(), failure);
         }
     }
 
-    /** Fails if that ends the channel. */
+    /** Applies the failure strategy. Fails if the channel stops as a result. */
     private Uni<Void> fail(
             DeliveredRecord delivery, IncomingRecord record, Throwable reason, @Nullable Metadata metadata) {
         recordOutcome(delivery, record, reason);
         return Uni.createFrom()
                 .deferred(
                         () -> shared.failures().handle(record, reason, metadata == null ? Metadata.empty() : metadata))
-                .chain(() -> Uni.createFrom().completionStage(() -> commits.failed(delivery, record)))
+                .chain(() -> Uni.createFrom().completionStage(() -> committer.failed(delivery, record)))
                 .onFailure()
                 .invoke(failure -> {
                     delivery.release();
@@ -282,10 +291,10 @@ final class ChannelSource {
     }
 
     ChannelCommitter commits() {
-        return commits;
+        return committer;
     }
 
-    /** Completes when what is in process is done and committed, after {@code limit} at the latest. */
+    /** Completes when the records in process are acknowledged and committed, or after {@code limit}. */
     Uni<Void> close(Duration limit) {
         return consumer.close(limit);
     }

@@ -7,12 +7,12 @@ import io.rowlock.client.RebalanceListener;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.client.Subscription;
 import io.rowlock.connector.CommitHandler;
-import io.rowlock.connector.RowlockIncomingConfiguration;
 import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.CommitStrategy;
 import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
@@ -42,18 +42,18 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** An incoming channel: its consumers, and what happens to it as a whole. */
+/** Runs one incoming channel: creates its consumers, triggers periodic commits, and handles failure and shutdown. */
 public final class IncomingChannel {
 
     private static final System.Logger LOG = System.getLogger(IncomingChannel.class.getName());
 
-    /** What closing takes beyond waiting for messages in process: the last commit, and leaving the group. */
+    /** Extra time for closing, beyond the revoke timeout, for the last commit and for leaving the group. */
     private static final Duration CLOSE_MARGIN = Duration.ofSeconds(10);
 
     /** How long closing waits for a deserializer before it interrupts it. The records are not delivered any more. */
     private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
 
-    private final RowlockIncomingConfiguration config;
+    private final ConnectorAttributesIncomingConfiguration config;
     private final Map<String, String> attributes;
     private final ApplicationBeans beans;
     private final String name;
@@ -64,19 +64,19 @@ public final class IncomingChannel {
     private final FailureStrategy failures;
     private final ChannelSource.Shared shared;
     private final ChannelSource main;
-    /** By the topics where failed records wait. */
+    /** The consumers of the retry topics, by topic. */
     private final Map<String, ChannelSource> retries = new LinkedHashMap<>();
 
     private final ChannelHealth health;
     private final ChannelMetrics metrics;
     private final ScheduledFuture<?> periodicTask;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
-    /** The last one that was warned of; confined to the client's event loop. */
+    /** The last unacknowledged record that was logged. Confined to the client's event loop. */
     private @Nullable DeliveredRecord lastWarned;
 
     public IncomingChannel(
             Vertx vertx,
-            RowlockIncomingConfiguration config,
+            ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             OpenTelemetry telemetry,
             ApplicationBeans beans,
@@ -129,31 +129,31 @@ public final class IncomingChannel {
     }
 
     private ChannelSource newSource(
-            String group, OffsetReset reset, Subscription subscription, RebalanceListener applications) {
+            String group, OffsetReset reset, Subscription subscription, RebalanceListener applicationListener) {
         CommitStrategy strategy = CommitStrategy.of(config);
         CommitHandler handler = strategy == CommitStrategy.CUSTOM
                 ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, group, attributes)
                 : null;
-        // An application that hears of partitions may begin to read them elsewhere.
-        boolean resumes = config.getAssignSeek().isEmpty() && applications == RebalanceListener.NONE;
+        // An application's rebalance listener may seek to other offsets.
+        boolean resumes = config.getAssignSeek().isEmpty() && applicationListener == RebalanceListener.NONE;
         ChannelCommitter commits =
                 new ChannelCommitter(strategy, handler, resumes, client.eventLoop(), new SystemClock(), revokeTimeout);
         RebalanceListener listener = new ChainedRebalanceListener(
-                commits, handler == null ? applications : new ChainedRebalanceListener(handler, applications));
+                commits,
+                handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
         ConsumerConfig settings = ClientConfigMapper.consumer(config, group).withAutoOffsetReset(reset);
         return new ChannelSource(shared, commits, client.consumer(settings, subscription, listener));
     }
 
-    public static Optional<String> configuredGroup(RowlockIncomingConfiguration config) {
+    public static Optional<String> configuredGroup(ConnectorAttributesIncomingConfiguration config) {
         return config.getGroupId()
                 .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class));
     }
 
     private String randomGroup() {
         if (!failures.retryTopics().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "failure-strategy=delayed-retry-topic needs a group.id: a group that is new"
-                            + " at each start gets all again that ever had to wait");
+            throw new IllegalArgumentException("failure-strategy=delayed-retry-topic needs a group.id. A new group"
+                    + " at each start would read the retry topics from the beginning");
         }
         return new SystemRandom().uuid().toString();
     }
@@ -161,13 +161,16 @@ public final class IncomingChannel {
     private RebalanceListener listener(String group) {
         return config.getConsumerRebalanceListenerName()
                 .map(wanted -> beans.listener(wanted)
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "no RebalanceListener is @Identifier(\"" + wanted + "\")")))
+                        .orElseThrow(() -> new IllegalArgumentException("no RebalanceListener bean has @Identifier(\""
+                                + wanted + "\"). Add the bean, or correct consumer-rebalance-listener.name")))
                 .or(() -> beans.listener(group))
                 .orElse(RebalanceListener.NONE);
     }
 
-    /** Begins to read when subscribed to, once. Never completes. */
+    /**
+     * Returns the channel's messages, for one subscriber. Consumption starts on subscription. The stream never
+     * completes.
+     */
     public Multi<? extends Message<?>> messages() {
         int recordsMax = config.getMaxPollRecords();
         Multi<ChannelSource.LazyMessage> first =
@@ -184,10 +187,10 @@ public final class IncomingChannel {
         String model = TopicSelection.names(config).get(0);
         List<Multi<ChannelSource.LazyMessage>> all = new ArrayList<>();
         all.add(first);
-        retries.forEach((topic, intake) -> all.add(topics.ensureExists(topic, model)
+        retries.forEach((topic, source) -> all.add(topics.ensureExists(topic, model)
                 .onItem()
                 .transformToMulti(
-                        partitions -> intake.delayedMessages(DelayedRetryStrategy.delay(topic), config.getBatch()))));
+                        partitions -> source.delayedMessages(DelayedRetryStrategy.delay(topic), config.getBatch()))));
         return Multi.createBy()
                 .merging()
                 .withConcurrency(all.size())
@@ -195,17 +198,17 @@ public final class IncomingChannel {
                 .streams(all);
     }
 
-    /** Gives the partitions to others, if there are any. */
+    /** Stops the channel and closes its consumers, so that other group members take over the partitions. */
     private void fail(Throwable why) {
         if (hasFailed.compareAndSet(false, true)) {
-            LOG.log(System.Logger.Level.ERROR, "Channel " + name + " has ended", why);
+            LOG.log(System.Logger.Level.ERROR, "Channel " + name + " failed and has stopped consuming", why);
             health.markFailed(why);
             closeSources().subscribe().with(done -> {}, this::logFailure);
         }
     }
 
     private void logFailure(Throwable failure) {
-        LOG.log(System.Logger.Level.WARNING, "Channel " + name + " did not close as it should", failure);
+        LOG.log(System.Logger.Level.WARNING, "Channel " + name + " failed to close its consumers", failure);
     }
 
     private List<ChannelSource> sources() {
@@ -214,18 +217,18 @@ public final class IncomingChannel {
         return all;
     }
 
-    /** Now and then, on the client's event loop. */
+    /** Runs every {@code auto.commit.interval.ms} on the client's event loop. */
     private void commitAndCheckUnacked() {
         DeliveredRecord oldest = null;
         DeliveredRecord slowest = null;
-        for (ChannelSource intake : sources()) {
-            intake.commits().commitDue();
-            DeliveredRecord oldestHere = intake.commits().oldestInProcess(Duration.ZERO);
+        for (ChannelSource source : sources()) {
+            source.commits().commitDue();
+            DeliveredRecord oldestHere = source.commits().oldestInProcess(Duration.ZERO);
             oldest = oldestHere == null || (oldest != null && oldest.startNanos() - oldestHere.startNanos() < 0)
                     ? oldest
                     : oldestHere;
             DeliveredRecord slowHere =
-                    unackedWarningAge.isZero() ? null : intake.commits().oldestInProcess(unackedWarningAge);
+                    unackedWarningAge.isZero() ? null : source.commits().oldestInProcess(unackedWarningAge);
             slowest = slowHere == null ? slowest : slowHere;
         }
         metrics.oldest(oldest);
@@ -233,17 +236,21 @@ public final class IncomingChannel {
             health.warning(null);
         } else if (slowest != lastWarned) {
             String text = slowest + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
-            LOG.log(System.Logger.Level.WARNING, "Channel {0}: {1}; others go on", name, text);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Channel {0}: {1}; other records are still being delivered",
+                    name,
+                    text);
             health.warning(text);
         }
         lastWarned = slowest;
     }
 
-    /** Completes when what is in process is done and committed, or its time is over. */
+    /** Completes when the records in process are acknowledged and committed, or after the revoke timeout. */
     public Uni<Void> close() {
         periodicTask.cancel(false);
         if (!config.getGracefulShutdown()) {
-            sources().forEach(intake -> intake.commits().disableRevokeWait());
+            sources().forEach(source -> source.commits().disableRevokeWait());
         }
         return closeSources()
                 .onFailure()
@@ -259,7 +266,7 @@ public final class IncomingChannel {
     private Uni<Void> closeSources() {
         return Uni.join()
                 .all(sources().stream()
-                        .map(intake -> intake.close(revokeTimeout.plus(CLOSE_MARGIN)))
+                        .map(source -> source.close(revokeTimeout.plus(CLOSE_MARGIN)))
                         .toList())
                 .andCollectFailures()
                 .replaceWithVoid();

@@ -18,18 +18,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has what belongs together processed one after the other, and the rest beside it: each record has a lane, and comes when the one before it
- * there is over. What waits is bounded, so that one lane which never goes on stops all others in the end, but not before.
+ * Emits records with the same ordering key one at a time, and records with different keys concurrently. The number of
+ * queued records is bounded, so a stuck key stalls the other keys only when the queue is full.
  *
- * @param <T> what comes, in lists
- * @param <M> what is made of it when its turn comes
+ * @param <T> the record type
+ * @param <M> the message type
  */
 final class KeyOrderedDispatcher<T, M> {
 
-    /** What to do with a record, and what to run when that is over, in any thread; null for nothing, which is over at once. */
+    /**
+     * Creates a record's message, or null to skip it. The runnable must be called, on any thread, when processing ends.
+     */
     interface MessageFactory<T, M> extends BiFunction<T, Runnable, Uni<@Nullable M>> {}
 
-    /** A record that is the first of its lane. */
+    /** The next record of a key that has no record in process. */
     private record Ready<T>(Object key, T record) {}
 
     private final Function<T, Object> keyOf;
@@ -39,34 +41,34 @@ final class KeyOrderedDispatcher<T, M> {
     private final Executor loop;
 
     /**
-     * @param lanesMax how many lanes may have something in process
-     * @param waitingMax how many records may wait when further ones are asked for
-     * @param loop runs one thing after the other; lists have to come there
+     * @param maxConcurrency the maximum number of keys with a record in process
+     * @param maxQueued no more records are requested while this many are queued
+     * @param loop a serial executor, on which the lists of records must arrive
      */
     KeyOrderedDispatcher(
-            Function<T, Object> laneOf, MessageFactory<T, M> maker, int lanesMax, int waitingMax, Executor loop) {
-        this.keyOf = laneOf;
-        this.factory = maker;
-        this.maxConcurrency = lanesMax;
-        this.maxQueued = waitingMax;
+            Function<T, Object> keyOf, MessageFactory<T, M> factory, int maxConcurrency, int maxQueued, Executor loop) {
+        this.keyOf = keyOf;
+        this.factory = factory;
+        this.maxConcurrency = maxConcurrency;
+        this.maxQueued = maxQueued;
         this.loop = loop;
     }
 
     Multi<M> dispatch(Multi<List<T>> records) {
         return Multi.createFrom().publisher(subscriber -> {
-            Dispatch traffic = new Dispatch(subscriber);
-            subscriber.onSubscribe(traffic);
-            records.subscribe().withSubscriber(traffic);
+            Dispatch dispatch = new Dispatch(subscriber);
+            subscriber.onSubscribe(dispatch);
+            records.subscribe().withSubscriber(dispatch);
         });
     }
 
-    /** Confined to the loop but for what comes from outside. */
+    /** The state of one subscription. Confined to the loop; signals from other threads are passed to it. */
     private final class Dispatch implements MultiSubscriber<List<T>>, Flow.Subscription {
 
         private final Flow.Subscriber<? super M> downstream;
-        /** What waits behind the one that is in process, or is next. */
+        /** The records of each key that wait behind the one that is ready or in process. */
         private final Map<Object, Deque<T>> queues = new HashMap<>();
-        /** The next one of each lane where nothing is in process. */
+        /** The records that can be emitted now. */
         private final Deque<Ready<T>> ready = new ArrayDeque<>();
 
         private Flow.@Nullable Subscription upstream;
@@ -75,8 +77,8 @@ final class KeyOrderedDispatcher<T, M> {
         private int inProcess;
         private boolean isRequested;
 
-        Dispatch(Flow.Subscriber<? super M> to) {
-            this.downstream = to;
+        Dispatch(Flow.Subscriber<? super M> downstream) {
+            this.downstream = downstream;
         }
 
         @Override
@@ -110,13 +112,13 @@ final class KeyOrderedDispatcher<T, M> {
             isRequested = false;
             queued += records.size();
             for (T record : records) {
-                Object lane = keyOf.apply(record);
-                Deque<T> behind = queues.get(lane);
-                if (behind == null) {
-                    queues.put(lane, new ArrayDeque<>(0));
-                    ready.add(new Ready<>(lane, record));
+                Object key = keyOf.apply(record);
+                Deque<T> queue = queues.get(key);
+                if (queue == null) {
+                    queues.put(key, new ArrayDeque<>(0));
+                    ready.add(new Ready<>(key, record));
                 } else {
-                    behind.add(record);
+                    queue.add(record);
                 }
             }
             drain();
@@ -135,34 +137,34 @@ final class KeyOrderedDispatcher<T, M> {
             }
         }
 
-        private void emit(Ready<T> turn) {
-            AtomicBoolean isOver = new AtomicBoolean();
-            Runnable over = () -> {
-                if (isOver.compareAndSet(false, true)) {
-                    loop.execute(() -> onProcessed(turn.key()));
+        private void emit(Ready<T> head) {
+            AtomicBoolean isDone = new AtomicBoolean();
+            Runnable onDone = () -> {
+                if (isDone.compareAndSet(false, true)) {
+                    loop.execute(() -> onProcessed(head.key()));
                 }
             };
-            factory.apply(turn.record(), over)
+            factory.apply(head.record(), onDone)
                     .subscribe()
                     .with(
-                            made -> {
-                                if (made == null) {
+                            message -> {
+                                if (message == null) {
                                     demand++;
-                                    over.run();
+                                    onDone.run();
                                 } else {
-                                    downstream.onNext(made);
+                                    downstream.onNext(message);
                                 }
                             },
                             downstream::onError);
         }
 
-        private void onProcessed(Object lane) {
+        private void onProcessed(Object key) {
             inProcess--;
-            Deque<T> behind = Objects.requireNonNull(queues.get(lane));
-            if (behind.isEmpty()) {
-                queues.remove(lane);
+            Deque<T> queue = Objects.requireNonNull(queues.get(key));
+            if (queue.isEmpty()) {
+                queues.remove(key);
             } else {
-                ready.add(new Ready<>(lane, behind.remove()));
+                ready.add(new Ready<>(key, queue.remove()));
             }
             drain();
         }

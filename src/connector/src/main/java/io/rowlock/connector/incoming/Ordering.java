@@ -1,53 +1,55 @@
 package io.rowlock.connector.incoming;
 
 import io.rowlock.client.IncomingRecord;
-import io.rowlock.connector.RowlockIncomingConfiguration;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which records of a channel are processed one after the other, where a method takes several at a time.
+ * The {@code ordered} attributes: which records are processed one at a time when a method takes several concurrently.
  *
- * @param byKey those with the same key, and not only those of one partition
- * @param maxConcurrency how many may be in process at a time
+ * @param byKey true to order by record key, false to order by partition
+ * @param maxConcurrency the maximum number of records in process
  */
 record Ordering(boolean byKey, int maxConcurrency) {
 
     /**
-     * As the attributes have it; null for nothing of the kind.
+     * Returns null if the channel does not set {@code ordered}.
      *
-     * @throws IllegalArgumentException if they cannot be so
+     * @throws IllegalArgumentException if the attributes are invalid or conflict
      */
-    static @Nullable Ordering of(RowlockIncomingConfiguration config, Map<String, String> attributes) {
+    static @Nullable Ordering of(ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes) {
         String order = attributes.get("ordered");
         boolean hasState =
                 config.getCommitStrategy().filter("checkpoint"::equals).isPresent();
         if (hasState && (config.getBatch() || "key".equals(order))) {
             throw new IllegalArgumentException(
-                    "commit-strategy=checkpoint has a state for each record in the order of the partition, which batch"
-                            + " and ordered=key do not have");
+                    "commit-strategy=checkpoint needs single records in partition order, so it cannot be combined with batch or ordered=key");
         }
         if (order == null) {
             return null;
         }
         if (!order.equals("key") && !order.equals("partition")) {
-            throw new IllegalArgumentException("ordered is key or partition, not " + order);
+            throw new IllegalArgumentException("ordered must be key or partition, not " + order);
         }
         if (config.getBatch() || config.getEnableAutoCommit()) {
             throw new IllegalArgumentException(
-                    "ordered has each record wait for an acknowledgment, which batch and enable.auto.commit do not have");
+                    "ordered waits for the ack of each record, so it cannot be combined with batch or enable.auto.commit");
         }
-        String lanesMax = attributes.get("ordered.max-concurrency");
-        int lanes = lanesMax == null ? config.getMaxPollRecords() : Integer.parseInt(lanesMax);
-        if (lanes < 1) {
-            throw new IllegalArgumentException("ordered.max-concurrency is at least 1, not " + lanes);
+        String configured = attributes.get("ordered.max-concurrency");
+        int maxConcurrency = configured == null ? config.getMaxPollRecords() : Integer.parseInt(configured);
+        if (maxConcurrency < 1) {
+            throw new IllegalArgumentException("ordered.max-concurrency must be at least 1, not " + maxConcurrency);
         }
-        return new Ordering(order.equals("key"), lanes);
+        return new Ordering(order.equals("key"), maxConcurrency);
     }
 
-    /** Equal for records that wait for each other; those without a key wait for nobody. */
+    /**
+     * Returns a value that is equal for records that must be processed in order. A record without a key waits for no
+     * other.
+     */
     Object orderingKey(IncomingRecord record) {
         byte[] key = record.key();
         if (!byKey) {

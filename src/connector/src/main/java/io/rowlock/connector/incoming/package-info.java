@@ -1,4 +1,4 @@
-/** TODO */
+/** Turns consumed records into the messages of incoming channels. */
 @NullMarked
 package io.rowlock.connector.incoming;
 

@@ -1,13 +1,13 @@
 package io.rowlock.connector.observability;
 
 import io.rowlock.client.RowlockClient;
-import io.rowlock.connector.RowlockCommonConfiguration;
+import io.rowlock.connector.config.ConnectorAttributesCommonConfiguration;
 import io.smallrye.reactive.messaging.health.HealthReport.HealthReportBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a channel says of itself to those who watch the application. It is ready while a broker is connected; it is alive unless it has
- * ended by a failure, which a restart may mend: waiting for the application or for a broker is no such thing. Thread-safe.
+ * The health checks of one channel. A channel is ready while a broker is connected. It is live unless it has failed,
+ * which a restart may fix. A slow application or an unreachable broker does not affect liveness. Thread-safe.
  */
 public final class ChannelHealth {
 
@@ -19,7 +19,7 @@ public final class ChannelHealth {
     private volatile @Nullable String failure;
     private volatile @Nullable String warning;
 
-    public ChannelHealth(RowlockCommonConfiguration config, RowlockClient client) {
+    public ChannelHealth(ConnectorAttributesCommonConfiguration config, RowlockClient client) {
         this.channel = config.getChannel();
         this.brokers = config.getBootstrapServers();
         this.client = client;
@@ -27,12 +27,12 @@ public final class ChannelHealth {
         this.isReadinessEnabled = isEnabled && config.getHealthReadinessEnabled();
     }
 
-    /** The channel has ended. */
+    /** Records that the channel has stopped with a failure. */
     public void markFailed(Throwable why) {
         failure = String.valueOf(why);
     }
 
-    /** @param text what people should know although nothing is broken; null for nothing */
+    /** @param text a note for health reports that does not fail them, or null for none */
     public void warning(@Nullable String text) {
         warning = text;
     }
@@ -51,7 +51,10 @@ public final class ChannelHealth {
 
     private void reportConnection(HealthReportBuilder report) {
         boolean isConnected = client.isConnected();
-        report.add(channel, isConnected, isConnected ? warning : "no broker is connected, of " + brokers);
+        report.add(
+                channel,
+                isConnected,
+                isConnected ? warning : "not connected to any broker; bootstrap.servers=" + brokers);
     }
 
     public void reportLiveness(HealthReportBuilder report) {

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures of one channel, for applications that have OpenTelemetry: with its names where it has any ({@code messaging.*}), and otherwise with
- * names that begin with {@code rowlock.}. Thread-safe.
+ * The OpenTelemetry metrics of one channel. They use the {@code messaging.*} conventions where those exist, and
+ * otherwise start with {@code rowlock.}. Thread-safe.
  */
 public final class ChannelMetrics {
 
@@ -34,19 +34,19 @@ public final class ChannelMetrics {
         Meter meter = telemetry.getMeter("io.rowlock.connector");
         sending = meter.histogramBuilder("messaging.client.operation.duration")
                 .setUnit("s")
-                .setDescription("From a message to the broker's answer that its record is kept, or not")
+                .setDescription("Time from sending a record until the broker acknowledges it or the send fails")
                 .build();
         processing = meter.histogramBuilder("messaging.process.duration")
                 .setUnit("s")
-                .setDescription("From a record's delivery to its acknowledgment, or failure")
+                .setDescription("Time from delivering a record to the application until its ack or nack")
                 .build();
         inProcess = meter.upDownCounterBuilder("rowlock.channel.in_process")
                 .setUnit("{message}")
-                .setDescription("Messages that the application has and has not acknowledged")
+                .setDescription("Messages delivered to the application and not yet acknowledged")
                 .build();
         meter.gaugeBuilder("rowlock.channel.oldest")
                 .setUnit("s")
-                .setDescription("For how long the oldest of them has been in process")
+                .setDescription("Time for which the oldest unacknowledged message has been in process")
                 .buildWithCallback(gauge -> {
                     DeliveredRecord slowest = oldest;
                     gauge.record(slowest == null ? 0 : seconds(slowest.startNanos()), channelAttributes);
@@ -73,12 +73,12 @@ public final class ChannelMetrics {
         return attributes.build();
     }
 
-    /** @param failure null for a record that is kept */
+    /** @param failure null if the record was written */
     public void recordSend(String topic, long sinceNanos, @Nullable Throwable failure) {
         sending.record(seconds(sinceNanos), attributes("send", topic, failure));
     }
 
-    /** The application gets a record. */
+    /** Counts a record that is delivered to the application. */
     public void processingStarted() {
         inProcess.add(1, channelAttributes);
     }
@@ -89,7 +89,7 @@ public final class ChannelMetrics {
         processing.record(seconds(sinceNanos), attributes("process", topic, failure));
     }
 
-    /** @param delivery the oldest one that is in process; null for none */
+    /** @param delivery the oldest record in process, or null if there is none */
     public void oldest(@Nullable DeliveredRecord delivery) {
         oldest = delivery;
     }

@@ -20,10 +20,7 @@ import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Spans for the records of one channel, with OpenTelemetry's names for what they say, and the headers that bring a trace from one
- * application to the next. Thread-safe.
- */
+/** Creates the OpenTelemetry spans of one channel, and propagates the trace context in record headers. Thread-safe. */
 public final class ChannelTracing {
 
     private static final TextMapGetter<List<RecordHeader>> HEADERS = new TextMapGetter<>() {
@@ -66,7 +63,7 @@ public final class ChannelTracing {
                 .setAttribute("messaging.client_id", clientId);
     }
 
-    /** Begins the span of a record that is sent for a message. Ends with {@link #endSend}. */
+    /** Starts the span for sending a record. End it with {@link #endSend}. */
     public Context startSend(Message<?> message, OutgoingRecord record, Context caller) {
         Context parent = message.getMetadata(TracingMetadata.class)
                 .map(TracingMetadata::getCurrentContext)
@@ -75,7 +72,7 @@ public final class ChannelTracing {
                 span(record.topic(), "publish", SpanKind.PRODUCER, parent).startSpan());
     }
 
-    /** The record with the headers by which its readers find the span. */
+    /** Returns the record with headers that carry the trace context. */
     public OutgoingRecord withTraceHeaders(OutgoingRecord record, Context context) {
         if (!Span.fromContext(context).getSpanContext().isValid()) {
             return record;
@@ -95,7 +92,9 @@ public final class ChannelTracing {
         span.end();
     }
 
-    /** What a message is to have with it, so that what the application does next belongs to the trace; null without one. */
+    /**
+     * Records the receive span. Returns metadata that continues the trace in the application, or null without tracing.
+     */
     public @Nullable TracingMetadata traceReceive(IncomingRecord record, String group) {
         Context parent = propagator.extract(Context.root(), record.headers(), HEADERS);
         Span span = span(record.topic(), "receive", SpanKind.CONSUMER, parent)

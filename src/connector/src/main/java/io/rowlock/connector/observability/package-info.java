@@ -1,4 +1,4 @@
-/** TODO */
+/** Provides the health checks, metrics and traces of channels. */
 @NullMarked
 package io.rowlock.connector.observability;
 

@@ -6,10 +6,10 @@ import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.Producer;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.client.SentRecord;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ChannelTracing;
@@ -30,14 +30,14 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the messages of one channel. Each is acknowledged once its record is kept, or nacked as soon as it is clear that it will not be:
- * what can be tried again the client has tried.
+ * Writes the messages of one outgoing channel. A message is acknowledged when the broker has acknowledged its record.
+ * It is nacked when the send fails, after the client's own retries.
  */
 public final class OutgoingChannel {
 
     private static final System.Logger LOG = System.getLogger(OutgoingChannel.class.getName());
 
-    /** Where an application asks for no bound. */
+    /** The limit for {@code max-inflight-messages=0}. */
     private static final long IN_FLIGHT_MAX = 100_000;
 
     private final String name;
@@ -54,7 +54,7 @@ public final class OutgoingChannel {
 
     public OutgoingChannel(
             Vertx vertx,
-            RowlockOutgoingConfiguration config,
+            ConnectorAttributesOutgoingConfiguration config,
             Map<String, String> attributes,
             OpenTelemetry telemetry,
             ApplicationBeans beans) {
@@ -78,7 +78,7 @@ public final class OutgoingChannel {
         return MultiUtils.via(sender, messages -> messages.onFailure().invoke(health::markFailed));
     }
 
-    /** Never fails: what comes of a message is told to the message. */
+    /** Never fails: the outcome goes to the message's ack or nack. */
     private Uni<Void> send(Message<?> message) {
         Context caller = Context.current();
         // The worker also hands each record to the producer, which keeps their order. max-inflight-messages bounds its
@@ -115,15 +115,15 @@ public final class OutgoingChannel {
     }
 
     private Uni<Void> nack(Message<?> message, Throwable why) {
-        logFailure("a message was not written", why);
-        // Where this record was to go is not where the one belongs that the message comes from.
+        logFailure("failed to write a message", why);
+        // Remove the outgoing metadata, or it would also redirect the dead letter of the upstream record.
         return signalOutcome(message, () -> message.nack(why, ForeignTypes.withoutOutgoing(message.getMetadata())));
     }
 
     private Uni<Void> signalOutcome(Message<?> message, Supplier<CompletionStage<Void>> outcome) {
         return context.call(message, outcome)
                 .onFailure()
-                .invoke(failure -> logFailure("the sender of a message failed to hear what came of it", failure))
+                .invoke(failure -> logFailure("the ack or nack handler of a message failed", failure))
                 .onFailure()
                 .recoverWithNull();
     }
@@ -132,7 +132,7 @@ public final class OutgoingChannel {
         LOG.log(System.Logger.Level.WARNING, "Channel " + name + ": " + what, why);
     }
 
-    /** Takes no more messages; completes when those under way are written or their time is over. */
+    /** Stops accepting messages. Completes when the messages in flight are written, or after the close timeout. */
     public Uni<Void> close() {
         sender.cancel();
         return worker.close(closeTimeout)

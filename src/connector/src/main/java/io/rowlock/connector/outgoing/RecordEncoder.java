@@ -6,12 +6,12 @@ import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.OutgoingKafkaRecordMetadata;
 import io.rowlock.connector.ProducerRecord;
 import io.rowlock.connector.Record;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
 import io.rowlock.connector.SerializationFailureHandler;
 import io.rowlock.connector.cloudevents.BinaryCloudEvents;
 import io.rowlock.connector.cloudevents.StructuredCloudEvents;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.reply.ReplyConsumer;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.SerdeWorker;
@@ -27,9 +27,9 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the record of a message. What the message says of it goes first, then the payload, then the record that the message comes from,
- * as far as the channel is to propagate it, and last the channel's attributes. A {@link ProducerRecord} says all by itself, and gets but the
- * message's headers behind its own.
+ * Builds the record for an outgoing message. For each field, the first of these sources wins: the message's metadata,
+ * the payload, the upstream record if the channel propagates it, and the channel's attributes. A {@link ProducerRecord}
+ * payload overrides all of them, and only the metadata's headers are appended to it.
  */
 final class RecordEncoder {
 
@@ -44,7 +44,7 @@ final class RecordEncoder {
     private final Encoder values;
 
     RecordEncoder(
-            RowlockOutgoingConfiguration config,
+            ConnectorAttributesOutgoingConfiguration config,
             Map<String, String> attributes,
             ApplicationBeans beans,
             SerdeWorker worker) {
@@ -92,17 +92,17 @@ final class RecordEncoder {
     OutgoingRecord encode(Message<?> message) {
         worker.checkOpen();
         Object payload = ForeignTypes.payload(message);
-        OutgoingKafkaRecordMetadata<?> wanted = ForeignTypes.outgoing(message.getMetadata());
+        OutgoingKafkaRecordMetadata<?> overrides = ForeignTypes.outgoing(message.getMetadata());
         return payload instanceof ProducerRecord<?, ?> whole
-                ? encode(whole, wanted)
-                : encodePayload(message, payload, wanted);
+                ? encode(whole, overrides)
+                : encodePayload(message, payload, overrides);
     }
 
-    private OutgoingRecord encode(ProducerRecord<?, ?> whole, @Nullable OutgoingKafkaRecordMetadata<?> wanted) {
+    private OutgoingRecord encode(ProducerRecord<?, ?> whole, @Nullable OutgoingKafkaRecordMetadata<?> overrides) {
         List<RecordHeader> headers = new ArrayList<>(whole.headers());
-        if (wanted != null) {
-            // Among them are those by which a request is answered.
-            headers.addAll(wanted.getHeaders());
+        if (overrides != null) {
+            // These include the reply headers of a request.
+            headers.addAll(overrides.getHeaders());
         }
         byte[] keyBytes = keys.encode(whole.topic(), headers, whole.key());
         byte[] value = values.encode(whole.topic(), headers, whole.value());
@@ -110,19 +110,19 @@ final class RecordEncoder {
     }
 
     private OutgoingRecord encodePayload(
-            Message<?> message, @Nullable Object payload, @Nullable OutgoingKafkaRecordMetadata<?> wanted) {
+            Message<?> message, @Nullable Object payload, @Nullable OutgoingKafkaRecordMetadata<?> overrides) {
         UpstreamRecord source = UpstreamRecord.of(message);
         OutgoingCloudEventMetadata<?> event =
                 message.getMetadata(OutgoingCloudEventMetadata.class).orElse(null);
-        String target = wanted != null && wanted.getTopic() != null ? wanted.getTopic() : topic;
-        int place = wanted != null && wanted.getPartition() >= 0 ? wanted.getPartition() : partition;
-        Instant time = wanted == null ? null : wanted.getTimestamp();
-        List<RecordHeader> headers = headers(wanted, source);
-        UpstreamRecord question = requestOf(wanted, source);
-        if (question != null) {
-            target = String.valueOf(ReplyConsumer.topic(question.headers()));
-            place = ReplyConsumer.partition(question.headers());
-            question.headers().stream()
+        String target = overrides != null && overrides.getTopic() != null ? overrides.getTopic() : topic;
+        int targetPartition = overrides != null && overrides.getPartition() >= 0 ? overrides.getPartition() : partition;
+        Instant time = overrides == null ? null : overrides.getTimestamp();
+        List<RecordHeader> headers = headers(overrides, source);
+        UpstreamRecord request = requestOf(overrides, source);
+        if (request != null) {
+            target = String.valueOf(ReplyConsumer.topic(request.headers()));
+            targetPartition = ReplyConsumer.partition(request.headers());
+            request.headers().stream()
                     .filter(header -> header.name().equals(ReplyConsumer.CORRELATION_ID))
                     .forEach(headers::add);
         }
@@ -132,7 +132,7 @@ final class RecordEncoder {
             headers.addAll(eventHeaders);
         }
         // As in Kafka's producer, the key comes first, and both serializers see and may change the headers.
-        Object recordKey = key(wanted, payload, event, source);
+        Object recordKey = key(overrides, payload, event, source);
         byte[] keyBytes =
                 recordKey instanceof IncomingRecord unread ? unread.key() : keys.encode(target, headers, recordKey);
         byte[] value = values.encode(target, headers, payload instanceof Record<?, ?> pair ? pair.value() : payload);
@@ -141,29 +141,36 @@ final class RecordEncoder {
             headers.add(StructuredCloudEvents.header());
         }
         return new OutgoingRecord(
-                target, place < 0 ? null : place, time == null ? null : time.toEpochMilli(), keyBytes, value, headers);
+                target,
+                targetPartition < 0 ? null : targetPartition,
+                time == null ? null : time.toEpochMilli(),
+                keyBytes,
+                value,
+                headers);
     }
 
-    /** What the message answers, if that says where answers go and the message does not; null for what is no answer. */
+    /**
+     * Returns the upstream record if it is a request and the message sets no destination of its own, otherwise null.
+     */
     private static @Nullable UpstreamRecord requestOf(
-            @Nullable OutgoingKafkaRecordMetadata<?> wanted, @Nullable UpstreamRecord source) {
+            @Nullable OutgoingKafkaRecordMetadata<?> overrides, @Nullable UpstreamRecord source) {
         if (source == null || ReplyConsumer.topic(source.headers()) == null) {
             return null;
         }
-        boolean isElsewhere = wanted != null
-                && (wanted.getTopic() != null
-                        || wanted.getHeaders().stream()
+        boolean isElsewhere = overrides != null
+                && (overrides.getTopic() != null
+                        || overrides.getHeaders().stream()
                                 .anyMatch(header -> header.name().equals(ReplyConsumer.CORRELATION_ID)));
         return isElsewhere ? null : source;
     }
 
     private @Nullable Object key(
-            @Nullable OutgoingKafkaRecordMetadata<?> wanted,
+            @Nullable OutgoingKafkaRecordMetadata<?> overrides,
             @Nullable Object payload,
             @Nullable OutgoingCloudEventMetadata<?> event,
             @Nullable UpstreamRecord source) {
-        if (wanted != null && wanted.getKey() != null) {
-            return wanted.getKey();
+        if (overrides != null && overrides.getKey() != null) {
+            return overrides.getKey();
         }
         if (payload instanceof Record<?, ?> pair) {
             return pair.key();
@@ -175,15 +182,15 @@ final class RecordEncoder {
     }
 
     private List<RecordHeader> headers(
-            @Nullable OutgoingKafkaRecordMetadata<?> wanted, @Nullable UpstreamRecord source) {
+            @Nullable OutgoingKafkaRecordMetadata<?> overrides, @Nullable UpstreamRecord source) {
         List<RecordHeader> headers = new ArrayList<>();
         if (source != null && !propagatedHeaders.isEmpty()) {
             source.headers().stream()
                     .filter(header -> propagatedHeaders.contains(header.name()))
                     .forEach(headers::add);
         }
-        if (wanted != null) {
-            headers.addAll(wanted.getHeaders());
+        if (overrides != null) {
+            headers.addAll(overrides.getHeaders());
         }
         return headers;
     }

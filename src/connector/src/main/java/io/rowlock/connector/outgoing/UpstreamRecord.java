@@ -5,6 +5,7 @@ import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeMetadata;
+import io.rowlock.connector.support.ApiAccess;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public record UpstreamRecord(@Nullable Object key, List<RecordHeader> headers) {
             return ForeignTypes.HAS_SMALLRYE_METADATA ? SmallRyeMetadata.upstream(message) : null;
         }
         return new UpstreamRecord(
-                source.decoder().defersKeys() ? source.source() : source.getKey(), source.getHeaders());
+                ApiAccess.get().decoderOf(source).defersKeys() ? ApiAccess.get().recordOf(source) : source.getKey(),
+                source.getHeaders());
     }
 }

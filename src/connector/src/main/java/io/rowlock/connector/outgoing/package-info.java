@@ -1,4 +1,4 @@
-/** TODO */
+/** Writes the messages of outgoing channels as records. */
 @NullMarked
 package io.rowlock.connector.outgoing;
 

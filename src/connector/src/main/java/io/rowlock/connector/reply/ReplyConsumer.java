@@ -13,8 +13,8 @@ import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicDescription;
 import io.rowlock.client.TopicPartition;
-import io.rowlock.connector.fault.FailedRecordWriter;
 import io.rowlock.connector.support.AuxiliaryTopics;
+import io.rowlock.connector.support.HeaderText;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.SystemRandom;
@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Listens for answers to requests, and brings each to who asked. Every application hears all answers in the topic, or in its partition of it,
- * from when it first asked on; those to others it leaves. Thread-safe.
+ * Consumes the reply topic and routes each reply to its pending request by correlation id. Consumption starts with the
+ * first request, at the end of the topic. Replies to other applications are ignored. Thread-safe.
  */
 public final class ReplyConsumer {
 
@@ -59,7 +59,7 @@ public final class ReplyConsumer {
     private volatile boolean hasFailed;
     private volatile @Nullable Consumer consumer;
 
-    /** @param partition the one where this application hears answers; -1 for all */
+    /** @param partition the reply partition of this application, or -1 for all */
     ReplyConsumer(RowlockClient client, String requestTopic, String topic, int partition) {
         this.client = client;
         this.requestTopic = requestTopic;
@@ -73,7 +73,7 @@ public final class ReplyConsumer {
                 .until(() -> hasFailed);
     }
 
-    /** Completes when no answer can be missed any more. */
+    /** Starts the consumer. Completes when its start offsets are fixed, so that no reply can be missed. */
     private Uni<Void> listen() {
         return new AuxiliaryTopics(client.admin())
                 .ensureExists(topic, requestTopic)
@@ -93,7 +93,10 @@ public final class ReplyConsumer {
                 .replaceWithVoid();
     }
 
-    /** For a topic whose requests nobody has written yet, so that there is none to be like. Completes with its partitions. */
+    /**
+     * Creates the reply topic with the broker's defaults, when the request topic does not exist yet. Yields its
+     * partition count.
+     */
     private Uni<Integer> createTopic() {
         return client.admin()
                 .createTopics(List.of(NewTopic.of(topic)))
@@ -101,7 +104,8 @@ public final class ReplyConsumer {
                 .map(found -> {
                     TopicDescription made = found.get(topic);
                     if (made == null) {
-                        throw new IllegalStateException("topic " + topic + " is made, and not known everywhere yet");
+                        throw new IllegalStateException(
+                                "topic " + topic + " was created, but is not yet in the metadata of all brokers");
                     }
                     return made.partitions();
                 })
@@ -120,29 +124,30 @@ public final class ReplyConsumer {
     }
 
     private void onReply(IncomingRecord record) {
-        String id = FailedRecordWriter.text(record, CORRELATION_ID);
-        MultiEmitter<? super IncomingRecord> asker = id == null ? null : pending.get(id);
-        if (asker != null) {
-            asker.emit(record);
+        String id = HeaderText.first(record, CORRELATION_ID);
+        MultiEmitter<? super IncomingRecord> requester = id == null ? null : pending.get(id);
+        if (requester != null) {
+            requester.emit(record);
         }
     }
 
-    /** The next request begins to listen anew. */
+    /** Fails the pending requests. The next request starts a new consumer. */
     private void onConsumerFailure(Throwable why) {
-        LOG.log(System.Logger.Level.ERROR, "No answers come from " + topic, why);
+        LOG.log(System.Logger.Level.ERROR, "Failed to consume replies from topic " + topic, why);
         hasFailed = true;
-        List.copyOf(pending.values()).forEach(asker -> asker.fail(why));
+        List.copyOf(pending.values()).forEach(requester -> requester.fail(why));
     }
 
     /**
-     * Sends a request when subscribed to, and gives its answers until it is cancelled.
+     * Sends a request on subscription, and emits its replies until cancelled.
      *
-     * @param send gets the headers that the request is to have, and completes when it is written
-     * @param limit for each answer, from the sending or the last one on; whoever asks first waits at most as long for the topic before that
+     * @param send writes the request with the given headers, and completes when it is written
+     * @param limit the timeout for each reply, from the send or the previous reply. It also limits the wait for the
+     *     consumer's start
      */
     Multi<IncomingRecord> sendRequest(Function<List<RecordHeader>, Uni<Void>> send, Duration limit) {
         return listening
-                // The listening itself goes on, for later requests.
+                // The consumer keeps starting after a timeout, for later requests.
                 .ifNoItem()
                 .after(limit)
                 .on(Timers.SCHEDULER)
@@ -159,11 +164,11 @@ public final class ReplyConsumer {
     }
 
     private Multi<IncomingRecord> repliesTo(Function<List<RecordHeader>, Uni<Void>> send) {
-        return Multi.createFrom().emitter(asker -> {
+        return Multi.createFrom().emitter(requester -> {
             String id = random.uuid().toString();
-            pending.put(id, asker);
-            asker.onTermination(() -> pending.remove(id));
-            send.apply(headers(id)).subscribe().with(sent -> {}, asker::fail);
+            pending.put(id, requester);
+            requester.onTermination(() -> pending.remove(id));
+            send.apply(headers(id)).subscribe().with(sent -> {}, requester::fail);
         });
     }
 
@@ -179,12 +184,12 @@ public final class ReplyConsumer {
         return headers;
     }
 
-    /** Where an answer to a record with these headers is to go; null if it asks for none. */
+    /** Returns the reply topic that a request's headers name, or null if the record is not a request. */
     public static @Nullable String topic(List<RecordHeader> request) {
-        return FailedRecordWriter.text(request, TOPIC);
+        return HeaderText.first(request, TOPIC);
     }
 
-    /** The same for the partition; -1 for any. */
+    /** Returns the reply partition that a request's headers name, or -1 for any. */
     public static int partition(List<RecordHeader> request) {
         for (RecordHeader header : request) {
             byte[] value = header.value();

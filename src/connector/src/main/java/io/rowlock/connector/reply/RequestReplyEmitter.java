@@ -20,16 +20,16 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/** An emitter whose messages are requests. Thread-safe. */
+/** Implements {@link KafkaRequestReply} on top of an emitter. Thread-safe. */
 final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements KafkaRequestReply<Q, A> {
 
     private final ReplyConsumer replies;
     private final Duration timeout;
     private final SerdeWorker worker;
     private final @Nullable Decoder decoder;
-    /** Known once somebody has it injected. */
+    /** Set on injection, when the reply type is known. */
     private volatile Function<byte[], Object> reader = bytes -> {
-        throw new IllegalStateException("nobody said what answers are");
+        throw new IllegalStateException("the reply type is unknown. Inject the KafkaRequestReply with @Channel");
     };
 
     /** @param decoder null to read replies as the injected type */
@@ -47,14 +47,14 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
         this.decoder = decoder;
     }
 
-    /** @param byType makes what this emitter says that answers are */
+    /** @param byType deserializes a reply as the type of the injection point */
     void setReplyReader(Function<byte[], Object> byType) {
         reader = byType;
     }
 
     @Override
     public Uni<A> request(Q request) {
-        // An answer may be null, as no item of a Multi may.
+        // A reply may be null, which a Multi cannot emit.
         return request(Message.of(request)).map(Message::getPayload);
     }
 
@@ -70,17 +70,17 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
 
     @Override
     public Multi<Message<A>> requestMulti(Message<Q> request) {
-        Multi<Message<A>> answers = replies.sendRequest(
+        Multi<Message<A>> results = replies.sendRequest(
                         headers -> sendMessage(withReplyHeaders(request, headers)), timeout)
                 .onItem()
                 .transformToUniAndConcatenate(
                         record -> worker.run(() -> Uni.createFrom().item(toReply(record))));
         Context context = Vertx.currentContext();
-        // Where the application asked, so that it does not hold up the client. A worker may be waiting there for the
-        // answer.
+        // Return to the caller's event loop, to keep the client's free. A worker context may be blocked waiting for the
+        // reply.
         return context != null && context.isEventLoopContext()
-                ? answers.emitOn(task -> context.runOnContext(any -> task.run()))
-                : answers;
+                ? results.emitOn(task -> context.runOnContext(any -> task.run()))
+                : results;
     }
 
     @SuppressWarnings("unchecked")
@@ -93,7 +93,7 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
         return Message.of((A) payload, Metadata.of(record));
     }
 
-    /** With the headers by which it is answered, and all that the message says otherwise. */
+    /** Adds the reply headers to the request's outgoing metadata. */
     private static <Q> Message<Q> withReplyHeaders(Message<Q> request, List<RecordHeader> headers) {
         OutgoingKafkaRecordMetadata<?> wanted =
                 request.getMetadata(OutgoingKafkaRecordMetadata.class).orElse(null);

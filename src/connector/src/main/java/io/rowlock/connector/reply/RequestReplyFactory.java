@@ -2,11 +2,11 @@ package io.rowlock.connector.reply;
 
 import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.KafkaRequestReply;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.Attribute;
 import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.SerdeWorker;
@@ -38,7 +38,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 
-/** Makes a {@link KafkaRequestReply} for each channel that has one injected. */
+/** Creates a {@link KafkaRequestReply} for each channel that is injected as one. */
 @EmitterFactoryFor(KafkaRequestReply.class)
 @ApplicationScoped
 public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<Object, Object>> {
@@ -80,7 +80,7 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         Map<String, Attribute> attributes = AttributeSources.collect(emitter.name(), own, config, applicationBeans);
         ResolvedConfig resolved = ResolvedConfig.of(own, attributes.values());
         Config channel = resolved.config();
-        RowlockOutgoingConfiguration settings = new RowlockOutgoingConfiguration(channel);
+        ConnectorAttributesOutgoingConfiguration settings = new ConnectorAttributesOutgoingConfiguration(channel);
         String requests = settings.getTopic().orElse(emitter.name());
         ReplyConsumer replies = new ReplyConsumer(
                 RowlockClient.create(execution.vertx().getDelegate(), ClientConfigMapper.client(settings)),
@@ -106,20 +106,20 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         return new RequestReplyEmitter<>(emitter, defaultBufferSize, replies, limit, worker, decoder);
     }
 
-    /** The channel's name is no part of what beans are found by. */
+    /** The channel's name is a non-binding member of the qualifier, so this producer serves all channels. */
     @Produces
     @Typed(KafkaRequestReply.class)
     @Channel("")
     <Q, A> KafkaRequestReply<Q, A> emitter(InjectionPoint where) {
         RequestReplyEmitter<Q, A> emitter =
                 registry.getEmitter(ChannelProducer.getChannelName(where), KafkaRequestReply.class);
-        Type answers = ((ParameterizedType) where.getType()).getActualTypeArguments()[1];
+        Type replyType = ((ParameterizedType) where.getType()).getActualTypeArguments()[1];
         TypedReader reader = new TypedReader(beans);
-        emitter.setReplyReader(bytes -> reader.read(bytes, answers));
+        emitter.setReplyReader(bytes -> reader.read(bytes, replyType));
         return emitter;
     }
 
-    /** After the channels, which may ask until then. */
+    /** Runs after the channels have closed, because they may send requests until then. */
     void close(
             @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(60) @BeforeDestroyed(ApplicationScoped.class)
                     Object applicationEnds) {

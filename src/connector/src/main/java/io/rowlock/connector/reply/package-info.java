@@ -1,4 +1,4 @@
-/** TODO */
+/** Implements request-reply over a pair of topics. */
 @NullMarked
 package io.rowlock.connector.reply;
 

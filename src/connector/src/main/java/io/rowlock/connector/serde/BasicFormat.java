@@ -2,7 +2,7 @@ package io.rowlock.connector.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.support.ApiAccess;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,7 +15,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How serializers that come with Kafka, Vert.x and Quarkus write a type, so that none of them has to be there. */
+/**
+ * A built-in equivalent of a serializer and deserializer of Kafka, Vert.x or Quarkus, so that their libraries are not
+ * needed.
+ */
 public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> writer, Function<byte[], T> reader) {
 
     private static final List<String> PACKAGES = List.of(
@@ -62,8 +65,7 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
                 },
                 bytes -> {
                     if (bytes.length != size) {
-                        throw new IllegalArgumentException(
-                                "it takes " + size + " bytes, and there are " + bytes.length);
+                        throw new IllegalArgumentException("expected " + size + " bytes, but got " + bytes.length);
                     }
                     return get.apply(ByteBuffer.wrap(bytes));
                 });
@@ -76,7 +78,7 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
     }
 
     /**
-     * The format that a class stands for, null for any other class.
+     * Returns the format of a serializer or deserializer class, or null if it has no built-in equivalent.
      *
      * @param kind {@code Serializer} or {@code Deserializer}
      */
@@ -89,7 +91,7 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
         return null;
     }
 
-    /** The format that writes such values, null if none does. */
+    /** Returns the format that can write this value, or null. */
     static @Nullable BasicFormat<?> forValue(Object value) {
         return ALL.stream()
                 .filter(format -> format.type.isInstance(value))
@@ -97,7 +99,7 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
                 .orElse(null);
     }
 
-    /** The format whose values are of that type, null if there is none. */
+    /** Returns the format that reads this type, or null. */
     static @Nullable BasicFormat<?> forType(Class<?> type) {
         return ALL.stream().filter(format -> format.type == type).findFirst().orElse(null);
     }
@@ -130,10 +132,11 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
 
     byte[] write(Object value) {
         if (!type.isInstance(value)) {
-            throw new SerializationException(
-                    name + "Serializer writes " + type.getName() + ", not "
-                            + value.getClass().getName(),
-                    null);
+            throw ApiAccess.get()
+                    .serializationException(
+                            name + "Serializer writes " + type.getName() + ", not "
+                                    + value.getClass().getName(),
+                            null);
         }
         return writer.apply(type.cast(value));
     }
@@ -142,7 +145,9 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
         try {
             return reader.apply(bytes);
         } catch (RuntimeException e) {
-            throw new SerializationException("the bytes are no " + type.getSimpleName() + ": " + e.getMessage(), e);
+            throw ApiAccess.get()
+                    .serializationException(
+                            "cannot deserialize the bytes as " + type.getSimpleName() + ": " + e.getMessage(), e);
         }
     }
 }

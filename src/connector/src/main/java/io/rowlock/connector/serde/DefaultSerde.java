@@ -1,14 +1,14 @@
 package io.rowlock.connector.serde;
 
-import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.support.ApiAccess;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.Json;
 
 /**
- * What happens where no serializer is named: basic types are written as Kafka's serializers do, all others as JSON, by the application's own
- * settings for that (Vert.x knows them, also in Quarkus).
+ * The format of channels that name no serializer or deserializer. Basic types use Kafka's formats. All other types are
+ * JSON, through Vert.x's mapper, which has the application's settings in Quarkus too.
  */
 public final class DefaultSerde {
 
@@ -22,8 +22,9 @@ public final class DefaultSerde {
         try {
             return Json.encodeToBuffer(value).getBytes();
         } catch (EncodeException e) {
-            throw new SerializationException(
-                    "no JSON comes of " + value.getClass().getName() + ": " + e.getMessage(), e);
+            throw ApiAccess.get()
+                    .serializationException(
+                            "cannot serialize " + value.getClass().getName() + " as JSON: " + e.getMessage(), e);
         }
     }
 
@@ -35,7 +36,9 @@ public final class DefaultSerde {
         try {
             return Json.decodeValue(Buffer.buffer(bytes), type);
         } catch (DecodeException e) {
-            throw new SerializationException("the bytes are no JSON of " + type.getName() + ": " + e.getMessage(), e);
+            throw ApiAccess.get()
+                    .serializationException(
+                            "cannot deserialize the bytes as JSON of " + type.getName() + ": " + e.getMessage(), e);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.connector.serde;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.support.ApiAccess;
 import io.vertx.core.json.jackson.DatabindCodec;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.io.IOException;
@@ -31,17 +32,18 @@ public final class GenericJson {
         try {
             return mapper.writeValueAsBytes(value);
         } catch (IOException e) {
-            throw new SerializationException("cannot write the value as JSON: " + e.getMessage(), e);
+            throw ApiAccess.get().serializationException("cannot write the value as JSON: " + e.getMessage(), e);
         }
     }
 
-    /** @throws SerializationException if the bytes are something else */
+    /** @throws SerializationException if the bytes are not JSON of this type */
     Object read(byte[] bytes, Type type) {
         try {
             return mapper.readValue(bytes, mapper.constructType(type));
         } catch (IOException e) {
-            throw new SerializationException(
-                    "the bytes are no JSON of " + type.getTypeName() + ": " + e.getMessage(), e);
+            throw ApiAccess.get()
+                    .serializationException(
+                            "cannot deserialize the bytes as JSON of " + type.getTypeName() + ": " + e.getMessage(), e);
         }
     }
 }

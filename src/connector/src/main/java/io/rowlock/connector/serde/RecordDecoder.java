@@ -3,13 +3,14 @@ package io.rowlock.connector.serde;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.DeserializationFailureHandler;
-import io.rowlock.connector.RowlockIncomingConfiguration;
 import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.cloudevents.BinaryCloudEvents;
 import io.rowlock.connector.cloudevents.StructuredCloudEvents;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeRecords;
 import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads keys and payloads of one channel. Where no deserializer is named, keys are text and payloads stay bytes until it is known what a
- * method wants.
+ * Deserializes the keys and payloads of one channel. Without a deserializer, keys are read as text, and payloads stay
+ * bytes until the method's parameter type is known.
  */
 public final class RecordDecoder {
 
@@ -42,7 +43,7 @@ public final class RecordDecoder {
     private final boolean readsEvents;
 
     public RecordDecoder(
-            RowlockIncomingConfiguration config,
+            ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             ApplicationBeans beans,
             SerdeWorker worker) {
@@ -55,7 +56,7 @@ public final class RecordDecoder {
                 .orElse(null);
         keyFailures = beans.deserializationFailures(attributes.get("key-deserialization-failure-handler"));
         valueFailures = beans.deserializationFailures(attributes.get("value-deserialization-failure-handler"));
-        // Where there is a place for them they go there, as with SmallRye's connector.
+        // As in SmallRye's connector, a dead-letter queue always receives the records that cannot be deserialized.
         failsOnUnreadable = config.getFailOnDeserializationFailure()
                 || config.getFailureStrategy().equals("dead-letter-queue");
         readsEvents = config.getCloudEvents();
@@ -99,26 +100,27 @@ public final class RecordDecoder {
     private static SerializationException failure(Throwable cause) {
         return cause instanceof SerializationException known
                 ? known
-                : new SerializationException(cause.toString(), cause);
+                : ApiAccess.get().serializationException(cause.toString(), cause);
     }
 
-    /** @throws SerializationException if key or payload cannot be read, and that is a failure */
+    /** @throws SerializationException if deserialization fails and the channel treats that as a failure */
     public Decoded decode(IncomingRecord record) {
-        IncomingRecord open = readsEvents && !record.headers().isEmpty() ? StructuredCloudEvents.read(record) : record;
-        List<RecordHeader> headers = mayBlock() ? new ArrayList<>(open.headers()) : open.headers();
-        Object key = keys == null ? keyAs(open, String.class) : read(keys, open, headers, true);
-        Object value = values == null ? open.value() : read(values, open, headers, false);
-        return new Decoded(mayBlock() ? open.with(open.value(), headers) : open, key, value);
+        IncomingRecord unwrapped =
+                readsEvents && !record.headers().isEmpty() ? StructuredCloudEvents.read(record) : record;
+        List<RecordHeader> headers = mayBlock() ? new ArrayList<>(unwrapped.headers()) : unwrapped.headers();
+        Object key = keys == null ? keyAs(unwrapped, String.class) : read(keys, unwrapped, headers, true);
+        Object value = values == null ? unwrapped.value() : read(values, unwrapped, headers, false);
+        return new Decoded(mayBlock() ? unwrapped.with(unwrapped.value(), headers) : unwrapped, key, value);
     }
 
-    /** What a record says of itself as a Cloud Event; null if it is none, or nobody wants to know. */
+    /** Returns the record's Cloud Event metadata, or null if it is not an event or {@code cloud-events} is off. */
     public @Nullable IncomingCloudEventMetadata<Object> event(
             IncomingRecord record, @Nullable Object key, @Nullable Object value) {
         IncomingCloudEventMetadata<Object> event = readsEvents ? BinaryCloudEvents.read(record, key, value) : null;
         return event != null && ForeignTypes.HAS_SMALLRYE_KAFKA ? SmallRyeRecords.event(event) : event;
     }
 
-    /** The key as a method wants it. Only for channels without a key deserializer. */
+    /** Deserializes the key as {@code type}. Only for channels without a key deserializer. */
     public @Nullable Object keyAs(IncomingRecord record, Class<?> type) {
         return read(
                 (topic, headers, key) -> key == null ? null : DefaultSerde.read(key, type),
@@ -127,18 +129,18 @@ public final class RecordDecoder {
                 true);
     }
 
-    /** The payload as a method wants it, which {@code reader} knows. */
+    /** Deserializes the payload with {@code reader}. Only for channels without a value deserializer. */
     public @Nullable Object valueAs(IncomingRecord record, Function<byte[], Object> reader) {
         return read(
                 (topic, headers, value) -> value == null ? null : reader.apply(value), record, record.headers(), false);
     }
 
-    /** Whether payloads are as they come, and to be read as somebody wants them. */
+    /** Whether the channel has no value deserializer, so that payloads stay bytes until they are converted. */
     public boolean defersPayloads() {
         return values == null;
     }
 
-    /** The same for keys, which then count as text. */
+    /** Whether the channel has no key deserializer, so that keys are text until they are converted. */
     public boolean defersKeys() {
         return keys == null;
     }

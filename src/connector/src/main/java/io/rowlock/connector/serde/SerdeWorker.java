@@ -1,6 +1,7 @@
 package io.rowlock.connector.serde;
 
 import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.support.ApiAccess;
 import io.rowlock.ports.WorkerPool;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -77,7 +78,10 @@ public final class SerdeWorker {
     /** @throws SerializationException if the serdes may no longer be called */
     public void checkOpen() {
         if (isClosed) {
-            throw new SerializationException("channel " + channel + " was closed before the record's turn", null);
+            throw ApiAccess.get()
+                    .serializationException(
+                            "channel " + channel + " was closed before the record was serialized or deserialized",
+                            null);
         }
     }
 

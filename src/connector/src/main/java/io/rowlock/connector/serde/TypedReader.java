@@ -6,18 +6,18 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Reads bytes as the type that somebody declared: as {@link DefaultSerde} does, and as types with arguments. Thread-safe. */
+/** Deserializes bytes as a declared type: like {@link DefaultSerde}, but also for generic types. Thread-safe. */
 public final class TypedReader {
 
     private final BeanManager beans;
-    /** Made when somebody needs it: there may be no JSON in the application. */
+    /** Created on first use, because Jackson is optional. */
     private volatile @Nullable GenericJson generics;
 
     public TypedReader(BeanManager beans) {
         this.beans = beans;
     }
 
-    /** @throws SerializationException if the bytes are something else */
+    /** @throws SerializationException if the bytes cannot be deserialized as the type */
     public Object read(byte[] bytes, Type type) {
         if (type instanceof Class<?> simple) {
             return simple == Object.class ? bytes : DefaultSerde.read(bytes, simple);

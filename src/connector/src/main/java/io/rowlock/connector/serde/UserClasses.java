@@ -1,6 +1,8 @@
 package io.rowlock.connector.serde;
 
 import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.Serializer;
+import io.rowlock.connector.support.ApiAccess;
 import java.lang.reflect.InvocationTargetException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ public final class UserClasses {
         }
     }
 
-    /** @throws IllegalArgumentException if there is none */
+    /** @throws IllegalArgumentException if the class cannot be loaded */
     public static Class<?> load(String className) {
         ClassLoader applications = Thread.currentThread().getContextClassLoader();
         try {
@@ -48,13 +50,13 @@ public final class UserClasses {
         try {
             return method.get();
         } catch (Throwable e) {
-            throw new SerializationException(serde.getClass().getName() + ": " + e, e);
+            throw ApiAccess.get().serializationException(serde.getClass().getName() + ": " + e, e);
         }
     }
 
     /** @param kind {@code Serializer} or {@code Deserializer} */
     static IllegalArgumentException wrongType(Object instance, String kind) {
-        return new IllegalArgumentException(instance.getClass().getName() + " is neither a "
-                + UserClasses.class.getPackageName() + "." + kind + " nor one of Kafka's");
+        return new IllegalArgumentException(instance.getClass().getName() + " must implement "
+                + Serializer.class.getPackageName() + "." + kind + " or Kafka's " + kind);
     }
 }

@@ -1,4 +1,4 @@
-/** TODO */
+/** Serializes and deserializes keys and payloads. */
 @NullMarked
 package io.rowlock.connector.serde;
 

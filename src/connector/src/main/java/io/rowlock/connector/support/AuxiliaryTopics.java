@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Topics that a channel writes failed records to. Where one is missing it is made with as many partitions as the channel's own, so that
- * records may keep theirs. Thread-safe.
+ * Creates missing dead-letter, retry and reply topics. A new topic gets the partition count of the channel's topic, so
+ * that records can keep their partition. Thread-safe.
  */
 public final class AuxiliaryTopics {
 
-    /** What is not known, or not there. */
+    /** The partition count of a topic that is missing or could not be described. */
     public static final int UNKNOWN = 0;
 
     private static final System.Logger LOG = System.getLogger(AuxiliaryTopics.class.getName());
 
-    /** Whatever the channel's topic takes, and headers with it; requests are not larger with Kafka's settings. */
+    /** Fits any record of the channel's topic plus the added headers: 100 MiB is Kafka's default request limit. */
     private static final Map<String, String> CONFIGS = Map.of("max.message.bytes", Integer.toString(100 << 20));
 
     private final Admin admin;
@@ -28,8 +28,9 @@ public final class AuxiliaryTopics {
     }
 
     /**
-     * How many partitions a topic has that is to be like {@code model}. Asked each time, since somebody may have deleted it: a record for a
-     * partition that is not there would wait for it. Never fails: brokers may make topics by themselves.
+     * Returns the partition count of a topic, and creates the topic like {@code model} if it is missing. Nothing is
+     * cached: the topic may be deleted, and a record for a missing partition would wait for it. Never fails, because
+     * the broker may auto-create the topic.
      */
     public Uni<Integer> ensureExists(String topic, String model) {
         return admin.describeTopics(List.of(topic, model))
@@ -43,8 +44,8 @@ public final class AuxiliaryTopics {
                     return admin.createTopics(List.of(wanted)).replaceWith(other.partitions());
                 })
                 .onFailure()
-                .invoke(failure ->
-                        LOG.log(System.Logger.Level.WARNING, "Topic {0} was not made, because {1}", topic, failure))
+                .invoke(failure -> LOG.log(
+                        System.Logger.Level.WARNING, "Failed to describe or create topic {0}: {1}", topic, failure))
                 .onFailure()
                 .recoverWithItem(UNKNOWN);
     }

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
- * Where the application hears of one channel: an event loop, as the runtime has it for all methods that are not {@code @Blocking}. Vert.x
- * has a few of these for everything, heartbeats included, so that a method which blocks one may cost the channel its partitions.
- * Thread-safe.
+ * The Vert.x event loop on which the application receives the messages, acks and nacks of one channel. Methods without
+ * {@code @Blocking} run there. Vert.x shares a few event loops among all work, including heartbeats, so a method that
+ * blocks one can cost the channel its partitions. Thread-safe.
  */
 public final class ChannelContext implements Executor {
 
@@ -23,7 +23,7 @@ public final class ChannelContext implements Executor {
         loop = VertxInternals.newEventLoopContext(vertx);
     }
 
-    /** For the local data of one message. */
+    /** Creates the context that holds the local data of one message. */
     public LocalContextMetadata newContext() {
         return new LocalContextMetadata(VertxInternals.duplicate(loop));
     }
@@ -33,7 +33,7 @@ public final class ChannelContext implements Executor {
         loop.runOnContext(any -> task.run());
     }
 
-    /** Tells a message something where it belongs; what it makes of that comes there, too. */
+    /** Runs an ack or a nack on the message's own context, or else on the channel's event loop. */
     public Uni<Void> call(Message<?> message, Supplier<CompletionStage<Void>> action) {
         Context context = message.getMetadata(LocalContextMetadata.class)
                 .map(LocalContextMetadata::context)

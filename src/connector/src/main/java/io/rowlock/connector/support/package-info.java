@@ -1,4 +1,4 @@
-/** TODO */
+/** Holds the helpers that several of the connector's packages share. */
 @NullMarked
 package io.rowlock.connector.support;
 

@@ -18,20 +18,20 @@ class StructuredCloudEventsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"RED\"", "1.10", "null", "true", "", "text", "[sic]", "{\"a\":[1]}", "[1,{}]"})
-    void aPayloadComesBackAsItWas(String payload) {
+    void payloadSurvivesARoundTrip(String payload) {
         assertThat(StructuredCloudEvents.data(written(payload.getBytes(UTF_8))))
                 .asString(UTF_8)
                 .isEqualTo(payload);
     }
 
     @Test
-    void bytesThatAreNoTextComeBackToo() {
+    void binaryPayloadSurvivesARoundTrip() {
         byte[] payload = {'{', -1, 0};
         assertThat(StructuredCloudEvents.data(written(payload))).isEqualTo(payload);
     }
 
     @Test
-    void anObjectIsAPartOfTheEvent() {
+    void jsonObjectIsEmbeddedInTheEvent() {
         assertThat(written("{\"a\":1}".getBytes(UTF_8)).getJsonObject("data")).isEqualTo(new JsonObject().put("a", 1));
     }
 }

@@ -14,7 +14,7 @@ class AckedOffsetRangesTest {
     }
 
     @Test
-    void tellsWhatIsDone() {
+    void encodesAckedOffsets() {
         AckedOffsetRanges done = read(1_000, AckedOffsetRanges.encode(List.of(1_000L, 1_003L), 1_006));
         assertThat(LongStream.range(990, 1_020).filter(done::contains).toArray())
                 .containsExactly(1_001, 1_002, 1_004, 1_005);
@@ -22,7 +22,7 @@ class AckedOffsetRangesTest {
 
     /** A broker refuses longer texts, and what does not fit counts as not done. */
     @Test
-    void tellsLessWhereThatWouldBeTooLong() {
+    void truncatesMetadataThatWouldBeTooLong() {
         List<Long> open =
                 LongStream.range(0, 5_000).map(each -> each * 2).boxed().toList();
         String text = AckedOffsetRanges.encode(open, 10_000);
@@ -37,7 +37,7 @@ class AckedOffsetRangesTest {
     }
 
     @Test
-    void othersTextsSayNothing() {
+    void ignoresMetadataOfOtherClients() {
         for (String text : List.of("", "somebody's note", "rowlock:", "rowlock:z z,1")) {
             assertThat(LongStream.range(0, 100).filter(read(5, text)::contains))
                     .as(text)

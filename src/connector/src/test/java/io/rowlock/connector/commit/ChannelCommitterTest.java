@@ -35,7 +35,7 @@ class ChannelCommitterTest {
 
     /** The client waits for the application only so long, and reads then: a record of an unknown partition would be lost. */
     @Test
-    void aPartitionIsKnownBeforeTheGroupTellsWhatItHasCommitted() throws Exception {
+    void partitionIsTrackedBeforeItsCommittedOffsetIsFetched() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             RowlockClient client = RowlockClient.create(vertx, ClientConfig.of("127.0.0.1:" + silent.getLocalPort()));
             ChannelCommitter commits = new ChannelCommitter(

@@ -33,7 +33,7 @@ class PartitionAckTrackerTest {
     }
 
     @Test
-    void whatIsDoneIsDueUpToTheFirstRecordThatIsNot() {
+    void commitsUpToTheFirstUnackedRecord() {
         List<DeliveredRecord> records = deliver(10, 11, 14, 15, 20);
         assertThat(partition.nextThrottledCommit()).isNull();
         records.get(0).markDone();
@@ -48,7 +48,7 @@ class PartitionAckTrackerTest {
     }
 
     @Test
-    void whatIsDoneBehindAnOpenRecordIsCommittedWithIt() {
+    void acksBeyondAnUnackedRecordGoIntoTheMetadata() {
         List<DeliveredRecord> records = deliver(10, 11, 12, 13);
         records.get(1).markDone();
         records.get(3).markDone();
@@ -61,7 +61,7 @@ class PartitionAckTrackerTest {
     }
 
     @Test
-    void aRecordThatWasLeftIsNeverPassed() {
+    void commitNeverPassesAReleasedRecord() {
         List<DeliveredRecord> records = deliver(0, 1, 2);
         records.get(0).markDone();
         records.get(1).release();
@@ -71,7 +71,7 @@ class PartitionAckTrackerTest {
 
     /** Its topic was made anew, or the application went back. */
     @Test
-    void offsetsThatBeginAnewAreCommittedAsTheyCome() {
+    void commitsLowerOffsetsAfterARewind() {
         List<DeliveredRecord> before = deliver(1_000, 1_001);
         before.get(0).markDone();
         assertThat(due()).isEqualTo(1_001);
@@ -86,7 +86,7 @@ class PartitionAckTrackerTest {
 
     /** The first record was never done, and is in process again when the topic is made anew. */
     @Test
-    void whatTheLastOwnerHasDoneSaysNothingOfOffsetsThatBeginAnew() {
+    void rewindDiscardsThePreviousOwnersAcks() {
         OffsetAndMetadata last = new OffsetAndMetadata(0, -1, AckedOffsetRanges.encode(List.of(0L), 501));
         PartitionAckTracker next = new PartitionAckTracker(partition.id(), Integer.MAX_VALUE, Runnable::run);
         next.resume(AckedOffsetRanges.decode(last));
@@ -111,7 +111,7 @@ class PartitionAckTrackerTest {
     }
 
     @Test
-    void theOldestInProcessIsNamed() {
+    void reportsTheOldestRecordInProcess() {
         List<DeliveredRecord> records = deliver(0, 1, 2);
         records.get(0).markDone();
         assertThat(partition.oldest()).isSameAs(records.get(1));
@@ -121,7 +121,7 @@ class PartitionAckTrackerTest {
 
     /** What waits in a lane is nobody's fault. */
     @Test
-    void aRecordThatHadToWaitIsAsOldAsItsTurn() {
+    void queuedRecordAgesFromItsDispatch() {
         List<DeliveredRecord> records = deliver(0, 1);
         records.get(0).release();
         records.get(0).begin(5);
@@ -131,7 +131,7 @@ class PartitionAckTrackerTest {
 
     /** For applications that never acknowledge, and have nothing committed. */
     @Test
-    void onlySoManyRecordsAreRemembered() {
+    void limitsTheNumberOfTrackedRecords() {
         PartitionAckTracker forgetful = new PartitionAckTracker(partition.id(), 10, Runnable::run);
         for (int offset = 0; offset < 5_000; offset++) {
             forgetful.deliver(offset, 0);

@@ -11,7 +11,7 @@ class BroadcastTest {
             Multi.createFrom().items(1, 2, 3).map(Message::of);
 
     @Test
-    void aMethodThatIsConnectedLaterMissesNothing() {
+    void lateSubscriberMissesNoMessage() {
         Multi<? extends Message<?>> channel = Broadcast.of(BACKLOG, 2, Duration.ofHours(1));
         AssertSubscriber<Object> first = read(channel).assertHasNotReceivedAnyItem();
         read(channel).assertItems(1, 2, 3);
@@ -19,7 +19,7 @@ class BroadcastTest {
     }
 
     @Test
-    void aMethodThatNeverAsksHoldsUpNoOtherForEver() {
+    void missingSubscriberDelaysOthersOnlyUntilTheTimeout() {
         read(Broadcast.of(BACKLOG, 2, Duration.ofMillis(1)))
                 .awaitCompletion(Duration.ofMinutes(1))
                 .assertItems(1, 2, 3);

@@ -60,7 +60,7 @@ class KeyOrderedDispatcherTest {
     }
 
     @Test
-    void eachLaneGoesOnByItself() {
+    void keysProgressIndependently() {
         AssertSubscriber<String> subscriber = read("a1 a2 b1 a3");
         subscriber.request(100);
         run();
@@ -74,7 +74,7 @@ class KeyOrderedDispatcherTest {
     }
 
     @Test
-    void noMoreComeThanWereAskedForOrMayBeInProcess() {
+    void respectsDemandAndMaxConcurrency() {
         AssertSubscriber<String> subscriber = read("a1 b1 c1 d1 e1");
         run();
         assertThat(asked).hasValue(0);
@@ -90,7 +90,7 @@ class KeyOrderedDispatcherTest {
 
     /** They take nobody's place. */
     @Test
-    void whatComesToNothingIsOverAtOnce() {
+    void skippedRecordReleasesItsKeyAtOnce() {
         AssertSubscriber<String> subscriber = read("a- a- a1 b- b1");
         subscriber.request(2);
         run();
@@ -98,7 +98,7 @@ class KeyOrderedDispatcherTest {
     }
 
     @Test
-    void nothingFurtherIsAskedForWhileEnoughWaits() {
+    void stopsRequestingWhileTheQueueIsFull() {
         AssertSubscriber<String> subscriber = read("a1 a2 a3", "a4 a5 a6", "b1");
         subscriber.request(100);
         run();
@@ -111,7 +111,7 @@ class KeyOrderedDispatcherTest {
     }
 
     @Test
-    void whoSaysTwiceThatItIsOverIsHeardOnce() {
+    void repeatedCompletionCountsOnce() {
         AssertSubscriber<String> subscriber = read("a1 a2 a3");
         subscriber.request(100);
         run();

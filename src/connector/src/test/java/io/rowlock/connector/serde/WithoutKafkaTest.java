@@ -13,7 +13,7 @@ class WithoutKafkaTest {
     private static final String PACKAGE = "org.apache.kafka.common.serialization.";
 
     @Test
-    void kafkasNamesDo() {
+    void kafkaSerdeNamesWorkWithoutKafka() {
         assertThatThrownBy(() -> Class.forName(PACKAGE + "IntegerSerializer"))
                 .isInstanceOf(ClassNotFoundException.class);
         byte[] bytes = Encoder.of(PACKAGE + "IntegerSerializer", true, Map.of(), new SerdeWorker("test"))
@@ -25,12 +25,12 @@ class WithoutKafkaTest {
     }
 
     @Test
-    void otherClassesSayWhatIsWrongWithThem() {
+    void invalidSerdeClassesAreRejected() {
         assertThatThrownBy(() -> Encoder.of("no.such.Serializer", true, Map.of(), new SerdeWorker("test")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("no.such.Serializer");
         assertThatThrownBy(() -> Encoder.of(Object.class.getName(), true, Map.of(), new SerdeWorker("test")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("neither a io.rowlock.connector.Serializer nor one of Kafka's");
+                .hasMessageContaining("must implement io.rowlock.connector.Serializer or Kafka's Serializer");
     }
 }

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.openjdk.jmh.Main;
 
-/** The entry: what is measured is the first word of the command line, the cases where it is none of these. */
+/**
+ * The command line of the benchmarks. The first argument selects a benchmark. Without one, the side-by-side comparison
+ * runs.
+ */
 public final class Bench {
     private Bench() {}
 

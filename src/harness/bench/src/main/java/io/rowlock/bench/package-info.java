@@ -1,4 +1,4 @@
-/** Rowlock and Apache Kafka measured side by side: same machine, same run, same clients. */
+/** Benchmarks Rowlock and Apache Kafka on the same machine, in the same run, with the same clients. */
 @NullMarked
 package io.rowlock.bench;
 

@@ -2,6 +2,7 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.connector.config.ConnectorAttributes;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
@@ -20,7 +21,7 @@ class AttributesPageTest {
 
     private static String table(Direction direction) {
         MarkdownTable table = new MarkdownTable("attribute", "default", "meaning");
-        Arrays.stream(Rowlock.class.getAnnotationsByType(ConnectorAttribute.class))
+        Arrays.stream(ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class))
                 .filter(each -> each.direction() == direction)
                 .forEach(each -> table.row("`" + each.name() + "`", defaultOf(each), each.description()));
         return table.toString();

@@ -32,7 +32,7 @@ class BesideSmallRyeKafkaTest {
     }
 
     @Test
-    void eachReadsAndWritesWithItsOwnChannels() {
+    void bothConnectorsRunInOneApplication() {
         try (EmbeddedBroker broker = EmbeddedBroker.start()) {
             relay(broker);
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ChannelMetricsTest {
 
     @Test
-    void recordsThatAreReadAreCountedUntilTheyAreDone(EmbeddedBroker broker) throws Exception {
+    void metricsCountRecordsInProcess(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", "good", "bad", "slow");
         Map<String, String> config = ofRowlock(
                 broker, "failure-strategy", "ignore", "auto.commit.interval.ms", "50", "tracing-enabled", "false");
@@ -43,7 +43,7 @@ class ChannelMetricsTest {
     }
 
     @Test
-    void recordsThatAreWrittenAreCountedWithWhatCameOfThem(EmbeddedBroker broker) throws Exception {
+    void metricsCountSendsByOutcome(EmbeddedBroker broker) throws Exception {
         broker.createTopic("compact", 1, Map.of("cleanup.policy", "compact"));
         Map<String, String> config = Map.of(
                 "mp.messaging.outgoing.out.connector", "rowlock",

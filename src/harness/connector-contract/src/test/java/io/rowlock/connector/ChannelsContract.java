@@ -150,7 +150,7 @@ abstract class ChannelsContract {
     }
 
     @Test
-    final void whatAStepNotesOfAMessageIsThereInTheNext(EmbeddedBroker broker) throws Exception {
+    final void messageContextReachesTheNextStep(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", "1", "2");
         try (Application application = Application.start(IncomingConfig.of(dialect, broker), TwoSteps.class)) {
             TwoSteps steps = application.bean(TwoSteps.class);
@@ -160,7 +160,7 @@ abstract class ChannelsContract {
     }
 
     @Test
-    final void aFailureInALaterStepIsOneOfTheRecord(EmbeddedBroker broker) {
+    final void aFailureInALaterStepNacksTheRecord(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
         topics.write("topic", "2", "3", "4");
         Map<String, String> config = IncomingConfig.of(dialect, broker, "failure-strategy", "dead-letter-queue");
@@ -213,7 +213,7 @@ abstract class ChannelsContract {
     }
 
     @Test
-    final void bothDirectionsGoOnWhenTheBrokerIsBack(@TempDir Path data) throws Exception {
+    final void bothDirectionsResumeAfterABrokerRestart(@TempDir Path data) throws Exception {
         EmbeddedBroker first =
                 EmbeddedBroker.builder().dataDirectory(data).topic("topic", 1).start();
         try (first;

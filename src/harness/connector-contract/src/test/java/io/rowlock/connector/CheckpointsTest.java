@@ -66,7 +66,7 @@ class CheckpointsTest {
 
     /** Each number counts once, also those behind which the application failed before anything was due. */
     @Test
-    void aSumGoesOnWhereItsOffsetIs(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
+    void checkpointStateResumesWithItsOffset(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 100));
         Map<String, String> config = config(broker, directory);
@@ -87,7 +87,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void whoAsksForItWaitsUntilAStateIsKept(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
+    void persistOnAckWaitsUntilTheStateIsSaved(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 3));
         Map<String, String> config = config(broker, directory);
@@ -106,18 +106,18 @@ class CheckpointsTest {
 
     /** Either would lose records after a crash, or their states. */
     @Test
-    void aStateNeedsTheOrderOfItsPartition(EmbeddedBroker broker, @TempDir Path directory) {
+    void checkpointsNeedPartitionOrder(EmbeddedBroker broker, @TempDir Path directory) {
         for (Map.Entry<String, String> each :
                 Map.of("ordered", "key", "batch", "true").entrySet()) {
             Map<String, String> config = config(broker, directory);
             config.put("mp.messaging.incoming.in." + each.getKey(), each.getValue());
             assertThatThrownBy(() -> Application.start(config, Reader.class))
-                    .hasStackTraceContaining("which batch and ordered=key do not have");
+                    .hasStackTraceContaining("cannot be combined with batch or ordered=key");
         }
     }
 
     @Test
-    void whatIsMissingFailsTheStart(EmbeddedBroker broker, @TempDir Path directory) {
+    void missingCheckpointAttributesFailTheStart(EmbeddedBroker broker, @TempDir Path directory) {
         Map<String, String> withoutType = config(broker, directory);
         withoutType.remove("mp.messaging.incoming.in.checkpoint.state-type");
         assertThatThrownBy(() -> Application.start(withoutType, Reader.class))
@@ -129,6 +129,6 @@ class CheckpointsTest {
         Map<String, String> unknownStore = config(broker, directory);
         unknownStore.put("mp.messaging.incoming.in.checkpoint.state-store", "cloud");
         assertThatThrownBy(() -> Application.start(unknownStore, Reader.class))
-                .hasStackTraceContaining("checkpoint.state-store is file or the @Identifier");
+                .hasStackTraceContaining("checkpoint.state-store must be file or the @Identifier");
     }
 }

@@ -176,7 +176,7 @@ class ConnectorSpeedTest {
     }
 
     @Test
-    void messagesGoRound(EmbeddedBroker broker) throws Exception {
+    void measuresRoundTrips(EmbeddedBroker broker) throws Exception {
         String bootstrap = System.getProperty("rowlock.connector.bootstrap", broker.bootstrapServers());
         List<Run> others = new ArrayList<>();
         List<Run> ours = new ArrayList<>();

@@ -48,7 +48,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void messagesComeInOrderAndSayWhereFrom(EmbeddedBroker broker) throws Exception {
+    final void messagesArriveInOrderWithRecordMetadata(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", numbers(0, 100));
         try (Application application = start(config(broker))) {
             Reader reader = application.bean(Reader.class);
@@ -85,7 +85,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void whatWasAcknowledgedIsCommittedWhenTheApplicationEnds(EmbeddedBroker broker) throws Exception {
+    final void shutdownCommitsAcknowledgedRecords(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 10));
         try (Application application = start(config(broker))) {
@@ -123,7 +123,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void aFailureEndsTheChannelAndTheRecordComesAgain(EmbeddedBroker broker) throws Exception {
+    final void aFailureStopsTheChannelAndTheRecordIsRedelivered(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 5));
         try (Application application = start(config(broker))) {
@@ -142,7 +142,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void ignoredFailuresCountAsDone(EmbeddedBroker broker) throws Exception {
+    final void ignoredFailuresAreCommitted(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 5));
         try (Application application = start(config(broker, "failure-strategy", "ignore"))) {
@@ -155,7 +155,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void deadLettersSayWhyAndWhereFrom(EmbeddedBroker broker) throws Exception {
+    final void deadLettersCarryTheirReasonAndOrigin(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 5));
         try (Application application = start(config(broker, "failure-strategy", "dead-letter-queue"))) {
@@ -179,7 +179,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void delayedRetriesComeAgainAndThenAreDeadLetters(EmbeddedBroker broker) throws Exception {
+    final void delayedRetriesEndAsDeadLetters(EmbeddedBroker broker) throws Exception {
         broker.createTopic("again_50", 1);
         broker.createTopic("again_100", 1);
         Topics topics = new Topics(broker);
@@ -216,7 +216,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void whatCannotBeReadGoesToTheDeadLetters(EmbeddedBroker broker) throws Exception {
+    final void unreadableRecordsBecomeDeadLetters(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", "four", "no number", "more");
         Map<String, String> config = config(
@@ -252,7 +252,7 @@ abstract class IncomingContract {
     }
 
     @Test
-    final void fixedPartitionsAreReadFromWhereOneSays(EmbeddedBroker broker) throws Exception {
+    final void assignedPartitionsStartAtTheGivenOffsets(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", numbers(0, 10));
         try (Application application = start(config(broker, "assign-seek", "topic:0:7"))) {
             assertThat(application.bean(Reader.class).acknowledge(3)).containsExactly("7", "8", "9");

@@ -74,7 +74,7 @@ class OrderedProcessingTest {
     }
 
     @Test
-    void recordsOfOneKeyComeOneAfterTheOtherAndOthersBesideThem(EmbeddedBroker broker) throws Exception {
+    void recordsAreOrderedByKeyAndConcurrentAcrossKeys(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         Map<Integer, List<String>> expected = new HashMap<>();
         for (int i = 0; i < ROUNDS * KEYS; i++) {
@@ -93,13 +93,13 @@ class OrderedProcessingTest {
     }
 
     @Test
-    void whatCannotHaveAnOrderFailsTheStart(EmbeddedBroker broker) {
+    void invalidOrderingFailsTheStart(EmbeddedBroker broker) {
         assertThatThrownBy(() -> Application.start(ofRowlock(broker, "ordered", "value"), Reader.class))
-                .hasStackTraceContaining("ordered is key or partition, not value");
+                .hasStackTraceContaining("ordered must be key or partition, not value");
         assertThatThrownBy(() -> Application.start(ofRowlock(broker, "ordered", "key", "batch", "true"), Reader.class))
-                .hasStackTraceContaining("which batch and enable.auto.commit do not have");
+                .hasStackTraceContaining("cannot be combined with batch or enable.auto.commit");
         Map<String, String> withoutLanes = ofRowlock(broker, "ordered", "key", "ordered.max-concurrency", "0");
         assertThatThrownBy(() -> Application.start(withoutLanes, Reader.class))
-                .hasStackTraceContaining("ordered.max-concurrency is at least 1, not 0");
+                .hasStackTraceContaining("ordered.max-concurrency must be at least 1, not 0");
     }
 }

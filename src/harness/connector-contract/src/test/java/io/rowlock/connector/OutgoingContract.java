@@ -96,7 +96,7 @@ abstract class OutgoingContract {
     }
 
     @Test
-    final void keepsTheOrderAndAcknowledgesWhatIsKept(EmbeddedBroker broker) throws Exception {
+    final void writesInOrderAndAcknowledgesWrittenRecords(EmbeddedBroker broker) throws Exception {
         try (Application application = Application.start(config(broker), Writer.class)) {
             Writer writer = application.bean(Writer.class);
             List<CompletableFuture<Void>> outcomes = IntStream.range(0, 100)
@@ -115,7 +115,7 @@ abstract class OutgoingContract {
     }
 
     @Test
-    final void whatIsNotWrittenIsNackedWhoeverWaits(EmbeddedBroker broker) {
+    final void unwrittenMessagesAreAlwaysNacked(EmbeddedBroker broker) {
         Map<String, String> config = config(broker, "waitForWriteCompletion", "false", "max.request.size", "1000");
         try (Application application = Application.start(config, Writer.class)) {
             CompletableFuture<Void> outcome = application.bean(Writer.class).send("x".repeat(2_000));
@@ -134,7 +134,7 @@ abstract class OutgoingContract {
     }
 
     @Test
-    final void aMessageSaysWhereItsRecordGoes(EmbeddedBroker broker) throws Exception {
+    final void metadataSetsTheDestinationOfARecord(EmbeddedBroker broker) throws Exception {
         // Its record is older than what topics keep by default.
         broker.createTopic("elsewhere", 3, Map.of("retention.ms", "-1"));
         Instant time = Instant.ofEpochMilli(1_000_000);
@@ -171,7 +171,7 @@ abstract class OutgoingContract {
     }
 
     @Test
-    final void aPairHasTheKeyUnlessTheMessageSaysAnother(EmbeddedBroker broker) throws Exception {
+    final void metadataOverridesTheKeyOfARecordPayload(EmbeddedBroker broker) throws Exception {
         try (Application application = Application.start(config(broker, "key", "channel's"), Writer.class)) {
             Writer writer = application.bean(Writer.class);
             Wait.result(writer.send(dialect.pair("pair's", "1")));
@@ -186,7 +186,7 @@ abstract class OutgoingContract {
     }
 
     @Test
-    final void theChannelsPartitionCounts(EmbeddedBroker broker) throws Exception {
+    final void thePartitionAttributeApplies(EmbeddedBroker broker) throws Exception {
         broker.createTopic("topic", 4);
         try (Application application = Application.start(config(broker, "partition", "3"), Writer.class)) {
             Writer writer = application.bean(Writer.class);
@@ -222,7 +222,7 @@ abstract class OutgoingContract {
     }
 
     @Test
-    final void severalMethodsMayWriteWhereThatIsAllowed(EmbeddedBroker broker) {
+    final void mergeLetsSeveralMethodsWrite(EmbeddedBroker broker) {
         Map<String, String> config = config(broker, "value.serializer", INTEGERS, "merge", "true");
         try (Application application = Application.start(config, Numbers.class)) {
             assertThat(new Topics(broker).read("topic", 20))

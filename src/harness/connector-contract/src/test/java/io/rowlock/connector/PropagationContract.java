@@ -94,7 +94,7 @@ abstract class PropagationContract {
     }
 
     @Test
-    final void aTraceGoesOnInTheNextRecord(EmbeddedBroker broker) {
+    final void aTracePropagatesToTheNextRecord(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
         topics.writeWithHeaders("from", "text", Map.of("traceparent", "00-" + TRACE + "-b7ad6b7169203331-01"));
         try (Application application = Application.start(config(broker), Processor.class, Telemetry.class)) {
@@ -150,7 +150,7 @@ abstract class PropagationContract {
     }
 
     @Test
-    final void cloudEventsMayHaveAllInTheirValues(EmbeddedBroker broker) {
+    final void cloudEventsSupportStructuredMode(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
         JsonObject question = new JsonObject()
                 .put("specversion", "1.0")
@@ -181,7 +181,7 @@ abstract class PropagationContract {
 
     /** As {@code KafkaRequestReply} asks, of either connector. */
     @Test
-    final void anAnswerGoesWhereTheQuestionSays(EmbeddedBroker broker) {
+    final void aReplyGoesToTheReplyTopicOfItsRequest(EmbeddedBroker broker) {
         broker.createTopic("answers", 1);
         Topics topics = new Topics(broker);
         topics.writeWithHeaders("from", "text", Map.of("REPLY_TOPIC", "answers", "REPLY_CORRELATION_ID", "7"));
@@ -194,7 +194,7 @@ abstract class PropagationContract {
     }
 
     @Test
-    final void keyAndHeadersArePassedOnWhereThatIsAskedFor(EmbeddedBroker broker) {
+    final void keyAndHeadersPropagateWhenConfigured(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
         topics.writeWithHeaders("from", "text", Map.of("name", "content"));
         Map<String, String> config = config(broker, "propagate-record-key", "true", "propagate-headers", "none, name");

@@ -42,7 +42,7 @@ class RebalanceChurnTest {
     }
 
     @Test
-    void nothingIsDoneTwiceOrLeftOutAndCommitsNeverGoBack(EmbeddedBroker broker) throws Exception {
+    void rebalancesCauseNoDuplicatesGapsOrCommitRegressions(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         Map<String, String> config = ofRowlock(broker, "auto.commit.interval.ms", "20", "revoke-timeout", "20000");
         List<String> ofGuests = new ArrayList<>();

@@ -141,7 +141,7 @@ abstract class RecordTypesContract {
     }
 
     @Test
-    final void theApplicationMaySayWhatTheKeyIs(EmbeddedBroker broker) throws Exception {
+    final void theApplicationMayExtractItsOwnKeys(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", numbers(0, 3));
         try (Application application = Application.start(config(broker), PerKey.class, Counted.class, Parity.class)) {
             assertThat(application.bean(Counted.class).next(5))

@@ -2,6 +2,7 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.connector.config.ConnectorAttributes;
 import io.rowlock.testkit.project.Release;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
@@ -15,7 +16,7 @@ class ReleasedAttributesTest {
     @Test
     void releasedAttributesAreKept() {
         List<String> today = new ArrayList<>();
-        for (ConnectorAttribute attribute : Rowlock.class.getAnnotationsByType(ConnectorAttribute.class)) {
+        for (ConnectorAttribute attribute : ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class)) {
             String value = attribute.defaultValue().equals(ConnectorAttribute.NO_VALUE) ? "" : attribute.defaultValue();
             for (Direction direction : List.of(Direction.INCOMING, Direction.OUTGOING)) {
                 if (attribute.direction() == direction || attribute.direction() == Direction.INCOMING_AND_OUTGOING) {

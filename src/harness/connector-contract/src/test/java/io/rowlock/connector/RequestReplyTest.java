@@ -110,7 +110,7 @@ class RequestReplyTest {
     }
 
     @Test
-    void eachQuestionGetsItsOwnAnswer(EmbeddedBroker broker) {
+    void eachRequestGetsItsOwnReply(EmbeddedBroker broker) {
         try (Application shop = Application.start(shop(broker, "shop"), Shop.class);
                 Application one = Application.start(customer(broker), Customer.class);
                 Application other = Application.start(customer(broker, "reply.partition", "2"), Customer.class)) {
@@ -131,7 +131,7 @@ class RequestReplyTest {
     }
 
     @Test
-    void severalMayAnswer(EmbeddedBroker broker) {
+    void aRequestMayGetSeveralReplies(EmbeddedBroker broker) {
         try (Application shop = Application.start(shop(broker, "shop"), Shop.class);
                 Application another = Application.start(shop(broker, "another"), Shop.class);
                 Application customer = Application.start(customer(broker), Customer.class)) {
@@ -150,7 +150,7 @@ class RequestReplyTest {
 
     /** As when both sides are started for the first time. */
     @Test
-    void topicsThatAreMissingAreMade(EmbeddedBroker broker) {
+    void missingReplyTopicsAreCreated(EmbeddedBroker broker) {
         Map<String, String> questions = new HashMap<>(shop(broker, "shop"));
         questions.put("mp.messaging.incoming.in.topic", "new-questions");
         Map<String, String> patient = customer(broker, "topic", "new-questions", "reply.timeout", "60000");
@@ -166,7 +166,7 @@ class RequestReplyTest {
     }
 
     @Test
-    void anAnswerMayBeNull(EmbeddedBroker broker) {
+    void aReplyMayBeNull(EmbeddedBroker broker) {
         try (Application shop = Application.start(shop(broker, "shop"), EmptyShop.class);
                 Application customer = Application.start(customer(broker), Customer.class)) {
             assertThat(customer.bean(Customer.class).ask("tea", 1).await().atMost(Topics.PATIENCE))
@@ -176,7 +176,7 @@ class RequestReplyTest {
     }
 
     @Test
-    void aQuestionMaySayAllOfItsRecord(EmbeddedBroker broker) {
+    void aRequestMayBeAWholeRecord(EmbeddedBroker broker) {
         try (Application shop = Application.start(shop(broker, "shop"), Shop.class);
                 Application customer = Application.start(customer(broker), ExactCustomer.class)) {
             assertThat(customer.bean(ExactCustomer.class).ask("tea").await().atMost(Topics.PATIENCE))
@@ -186,7 +186,7 @@ class RequestReplyTest {
     }
 
     @Test
-    void anAnswerComesWhereTheQuestionWasAsked(EmbeddedBroker broker) throws Exception {
+    void aReplyArrivesOnTheContextOfItsRequest(EmbeddedBroker broker) throws Exception {
         Vertx vertx = Vertx.vertx();
         Context context = vertx.getOrCreateContext();
         CompletableFuture<Context> where = new CompletableFuture<>();
@@ -205,7 +205,7 @@ class RequestReplyTest {
 
     /** Also the first one, which waits until answers can be heard. */
     @Test
-    void withoutABrokerTheQuestionFailsInTime(EmbeddedBroker broker) {
+    void aRequestTimesOutWithoutABroker(EmbeddedBroker broker) {
         Map<String, String> alone = customer(broker, "reply.timeout", "100");
         alone.put("mp.messaging.connector.rowlock.bootstrap.servers", "127.0.0.1:1");
         try (Application customer = Application.start(alone, Customer.class)) {
@@ -217,7 +217,7 @@ class RequestReplyTest {
     }
 
     @Test
-    void withoutAnAnswerTheQuestionFails(EmbeddedBroker broker) {
+    void aRequestTimesOutWithoutAReply(EmbeddedBroker broker) {
         try (Application customer = Application.start(customer(broker, "reply.timeout", "100"), Customer.class)) {
             Uni<Price> price = customer.bean(Customer.class).ask("tea", 1);
             assertThatThrownBy(() -> price.await().atMost(Topics.PATIENCE)).isInstanceOf(TimeoutException.class);

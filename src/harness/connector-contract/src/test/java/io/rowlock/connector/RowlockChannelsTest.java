@@ -61,7 +61,7 @@ class RowlockChannelsTest extends ChannelsContract {
     }
 
     @Test
-    void aMessageForSeveralMethodsIsDoneWhenAllHaveDoneIt(EmbeddedBroker broker) throws Exception {
+    void aBroadcastMessageNeedsTheAckOfEveryMethod(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", "text");
         Map<String, String> config = ofRowlock(broker, "broadcast", "true");

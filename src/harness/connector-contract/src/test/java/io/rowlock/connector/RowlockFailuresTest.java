@@ -25,7 +25,7 @@ class RowlockFailuresTest {
 
     /** The group had committed nothing yet, and begins at the end then. */
     @Test
-    void theVeryFirstRecordComesAgain(EmbeddedBroker broker) throws Exception {
+    void aFailedFirstRecordIsRedelivered(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         Map<String, String> config = ofRowlock(broker, "auto.offset.reset", "latest");
         Object first;
@@ -45,7 +45,7 @@ class RowlockFailuresTest {
 
     /** Its headers make the dead letter larger than what topics take by default. */
     @Test
-    void aRecordThatIsAsLargeAsItsTopicTakesBecomesADeadLetter(EmbeddedBroker broker) throws Exception {
+    void aRecordOfMaximumSizeBecomesADeadLetter(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         String large = "x".repeat((1 << 20) - 100);
         topics.writeKeyed("topic", 1, large);
@@ -118,7 +118,7 @@ class RowlockFailuresTest {
     }
 
     @Test
-    void batchesComeAgainAsBatches(EmbeddedBroker broker) throws Exception {
+    void batchesAreRetriedAsBatches(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", "text");
         Map<String, String> config = ofRowlock(
                 broker,

@@ -68,7 +68,7 @@ class RowlockIncomingTest extends IncomingContract {
     }
 
     @Test
-    void withoutADeserializerAMethodGetsWhatItsParameterSays(EmbeddedBroker broker) throws Exception {
+    void withoutADeserializerPayloadsAreReadAsTheParameterType(EmbeddedBroker broker) throws Exception {
         new Topics(broker).writeKeyed("topic", 258, "{\"item\":\"tea\",\"count\":2}");
         Map<String, String> config = config(broker);
         config.remove("mp.messaging.incoming.in.value.deserializer");
@@ -100,7 +100,7 @@ class RowlockIncomingTest extends IncomingContract {
     }
 
     @Test
-    void whatWaitsInLineIsLeftToTheNextOwnerOfItsPartition(EmbeddedBroker broker) throws Exception {
+    void queuedRecordsAreLeftToTheNextOwnerOfTheirPartition(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("wide", numbers(0, 400));
         Map<String, String> config = config(broker, "topic", "wide");
@@ -127,7 +127,7 @@ class RowlockIncomingTest extends IncomingContract {
 
     /** What waits beside the retries is nobody's yet, either. */
     @Test
-    void withRetriesNothingIsInProcessThatTheApplicationDoesNotHave(EmbeddedBroker broker) throws Exception {
+    void withRetriesOnlyDeliveredRecordsCountAsInProcess(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 3));
         String[] attributes = {
@@ -168,7 +168,7 @@ class RowlockIncomingTest extends IncomingContract {
     }
 
     @Test
-    void batchesAreReadAsTheirElementsTypeSays(EmbeddedBroker broker) throws Exception {
+    void batchesAreReadAsTheirElementType(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", "{\"item\":\"tea\",\"count\":2}", "{\"item\":\"milk\",\"count\":1}");
         Map<String, String> config = config(broker, "batch", "true");
         config.remove("mp.messaging.incoming.in.value.deserializer");
@@ -181,7 +181,7 @@ class RowlockIncomingTest extends IncomingContract {
 
     /** One payload is the list here. */
     @Test
-    void typesWithArgumentsAreReadByThese(EmbeddedBroker broker) throws Exception {
+    void genericTypesAreDeserialized(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", "[{\"item\":\"tea\",\"count\":2},{\"item\":\"milk\",\"count\":1}]");
         Map<String, String> config = config(broker);
         config.remove("mp.messaging.incoming.in.value.deserializer");
@@ -205,7 +205,7 @@ class RowlockIncomingTest extends IncomingContract {
     }
 
     @Test
-    void aListenerMaySayWhereToBegin(EmbeddedBroker broker) throws Exception {
+    void aRebalanceListenerMaySeek(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", numbers(0, 7));
         try (Application application = Application.start(config(broker), Reader.class, FromTheMiddle.class)) {
             assertThat(application.bean(Reader.class).acknowledge(2)).containsExactly("5", "6");
@@ -214,7 +214,7 @@ class RowlockIncomingTest extends IncomingContract {
 
     /** The other connector commits nothing further, reports itself dead, and gets all after it again. */
     @Test
-    void oneRecordThatNeverEndsHoldsUpNoOtherAndKillsNothing(EmbeddedBroker broker) throws Exception {
+    void aStuckRecordNeitherBlocksOthersNorFailsTheChannel(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 10_000));
         Map<String, String> config =
@@ -240,7 +240,7 @@ class RowlockIncomingTest extends IncomingContract {
 
     /** Records in process are finished and committed before another member gets their partition. */
     @Test
-    void aRebalanceWaitsForWhatIsInProcess(EmbeddedBroker broker) throws Exception {
+    void aRebalanceWaitsForRecordsInProcess(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.writeToAll("wide", 4, "before");
         Map<String, String> config = config(broker, "topic", "wide", "revoke-timeout", "60000");

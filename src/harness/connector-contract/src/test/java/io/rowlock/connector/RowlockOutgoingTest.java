@@ -25,7 +25,7 @@ class RowlockOutgoingTest extends OutgoingContract {
     public record Order(String item, int count) {}
 
     @Test
-    void withoutASerializerEachPayloadIsWrittenAsItsTypeHasIt(EmbeddedBroker broker) throws Exception {
+    void withoutASerializerThePayloadTypeSelectsTheFormat(EmbeddedBroker broker) throws Exception {
         Map<String, String> config = config(broker);
         config.remove("mp.messaging.outgoing.out.value.serializer");
         try (Application application = Application.start(config, Writer.class)) {
@@ -40,7 +40,7 @@ class RowlockOutgoingTest extends OutgoingContract {
     }
 
     @Test
-    void aMessageLearnsWhereItsRecordIs(EmbeddedBroker broker) throws Exception {
+    void aMessageReceivesItsSendResult(EmbeddedBroker broker) throws Exception {
         OutgoingMessageMetadata<SentRecord> result = new OutgoingMessageMetadata<>();
         try (Application application = Application.start(config(broker), Writer.class)) {
             application.bean(Writer.class).send("text", result).get(1, TimeUnit.MINUTES);
@@ -51,7 +51,7 @@ class RowlockOutgoingTest extends OutgoingContract {
 
     /** The other connector tries such a record again until its time is over, two minutes by default. */
     @Test
-    void aRecordThatATopicNeverTakesIsNackedAtOnce(EmbeddedBroker broker) {
+    void aPermanentlyRejectedRecordIsNackedAtOnce(EmbeddedBroker broker) {
         broker.createTopic("topic", 1, Map.of("cleanup.policy", "compact"));
         try (Application application = Application.start(config(broker), Writer.class)) {
             Writer writer = application.bean(Writer.class);

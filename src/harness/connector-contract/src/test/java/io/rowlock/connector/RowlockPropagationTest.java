@@ -21,7 +21,7 @@ class RowlockPropagationTest extends PropagationContract {
 
     /** As text it would be another one. */
     @Test
-    void aKeyThatNobodyReadsIsPassedOnAsItCame(EmbeddedBroker broker) {
+    void anUndecodedKeyPropagatesAsBytes(EmbeddedBroker broker) {
         int key = 0xC3_28_FF_01;
         Topics topics = new Topics(broker);
         topics.writeKeyed("from", key, "text");
@@ -49,7 +49,7 @@ class RowlockPropagationTest extends PropagationContract {
     }
 
     @Test
-    void aRecordWhoseAnswerIsRefusedBecomesADeadLetterAndNoAnswer(EmbeddedBroker broker) {
+    void aRequestWhoseReplyIsRejectedBecomesADeadLetter(EmbeddedBroker broker) {
         broker.createTopic("shipped", 1);
         Topics topics = new Topics(broker);
         topics.write("from", "text");

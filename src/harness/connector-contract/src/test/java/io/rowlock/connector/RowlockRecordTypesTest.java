@@ -72,7 +72,7 @@ class RowlockRecordTypesTest extends RecordTypesContract {
     }
 
     @Test
-    void wholeRecordsAreReadAsTheirTypesSay(EmbeddedBroker broker) throws Exception {
+    void consumerRecordsAreReadAsTheirTypeArguments(EmbeddedBroker broker) throws Exception {
         new Topics(broker).writeKeyed("topic", 258, "{\"item\":\"tea\",\"count\":2}");
         try (Application application = Application.start(withoutDeserializers(broker), Orders.class)) {
             assertThat(application.bean(Orders.class).next(1)).containsExactly("258 " + new Order("tea", 2));
@@ -91,7 +91,7 @@ class RowlockRecordTypesTest extends RecordTypesContract {
     }
 
     @Test
-    void batchesOfWholeRecordsAreReadAsTheirTypesSay(EmbeddedBroker broker) throws Exception {
+    void batchesOfConsumerRecordsAreReadAsTheirTypeArguments(EmbeddedBroker broker) throws Exception {
         new Topics(broker).writeKeyed("topic", 258, "{\"item\":\"tea\",\"count\":2}");
         Map<String, String> config = withoutDeserializers(broker, "batch", "true");
         try (Application application = Application.start(config, OrderBatches.class)) {
@@ -114,7 +114,7 @@ class RowlockRecordTypesTest extends RecordTypesContract {
     }
 
     @Test
-    void streamsOfKeysAreReadAsTheirTypesSay(EmbeddedBroker broker) throws Exception {
+    void keyedStreamsAreReadAsTheirTypeArguments(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.writeKeyed("topic", 1, "{\"item\":\"tea\",\"count\":2}");
         // Its key is no number.
@@ -138,7 +138,7 @@ class RowlockRecordTypesTest extends RecordTypesContract {
 
     /** Nothing has failed: a stream has no place for nothing, and there is nothing else to do with it. */
     @Test
-    void streamsOfKeysLeaveOutWhatHasNoPayload(EmbeddedBroker broker) throws Exception {
+    void keyedStreamsSkipTombstones(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.writeKeyed("topic", 1, null);
         topics.writeKeyed("topic", 1, "tea");
@@ -203,7 +203,7 @@ class RowlockRecordTypesTest extends RecordTypesContract {
     }
 
     @Test
-    void aKeyThatComesFromThePayloadNeedsNoneOfTheRecord(EmbeddedBroker broker) throws Exception {
+    void aKeyFromThePayloadNeedsNoRecordKey(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         // Texts are their own keys here, which are no numbers.
         topics.write("topic", "{\"item\":\"tea\",\"count\":2}", "{\"item\":\"coal\",\"count\":7}");
@@ -261,7 +261,7 @@ class RowlockRecordTypesTest extends RecordTypesContract {
 
     /** A message may have nothing for its payload. */
     @Test
-    void streamsOfMessagesHaveAlsoThoseWithoutAPayload(EmbeddedBroker broker) throws Exception {
+    void keyedStreamsOfMessagesIncludeTombstones(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.writeKeyed("topic", 1, null);
         topics.writeKeyed("topic", 1, "tea");

@@ -59,7 +59,7 @@ class RowlockStrategiesTest {
     }
 
     @Test
-    void aCommitStrategyOfTheApplicationHearsOfEachRecord(EmbeddedBroker broker) throws Exception {
+    void aCustomCommitHandlerSeesEachRecord(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 25));
         Map<String, String> config = ofRowlock(broker, "commit-strategy", "tens");
@@ -152,7 +152,7 @@ class RowlockStrategiesTest {
 
     /** Some of the messages were in process for longer than their partitions could wait. */
     @Test
-    void aCommitThatComesTooLateEndsNoChannel(EmbeddedBroker broker) throws Exception {
+    void aLateCommitDoesNotStopTheChannel(EmbeddedBroker broker) throws Exception {
         new Topics(broker).writeToAll("wide", 4, "text");
         Map<String, String> config = ofRowlock(broker, "topic", "wide", "commit-strategy", "each");
         try (Application first = Application.start(config, Reader.class, CommitEach.class)) {
@@ -207,10 +207,11 @@ class RowlockStrategiesTest {
     }
 
     @Test
-    void aStrategyThatNobodyHasFailsTheStart(EmbeddedBroker broker) {
+    void anUnknownStrategyFailsTheStart(EmbeddedBroker broker) {
         assertThatThrownBy(() -> Application.start(ofRowlock(broker, "commit-strategy", "thorttled"), Reader.class))
-                .hasStackTraceContaining("commit-strategy is throttled, latest, ignore, checkpoint or the @Identifier");
+                .hasStackTraceContaining(
+                        "commit-strategy must be throttled, latest, ignore, checkpoint or the @Identifier");
         assertThatThrownBy(() -> Application.start(ofRowlock(broker, "failure-strategy", "dlq"), Reader.class))
-                .hasStackTraceContaining("failure-strategy is fail, ignore, dead-letter-queue");
+                .hasStackTraceContaining("failure-strategy must be fail, ignore, dead-letter-queue");
     }
 }

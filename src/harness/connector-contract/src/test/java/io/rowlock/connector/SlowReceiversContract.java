@@ -160,7 +160,7 @@ abstract class SlowReceiversContract {
     }
 
     @Test
-    final void nobodyGetsMoreThanWasAskedFor(EmbeddedBroker broker) throws Exception {
+    final void deliveryRespectsDemand(EmbeddedBroker broker) throws Exception {
         new Topics(broker).write("topic", numbers(0, 1_000));
         try (Application application = Application.start(IncomingConfig.of(dialect, broker), OneByOne.class)) {
             OneByOne subscriber = application.bean(OneByOne.class);

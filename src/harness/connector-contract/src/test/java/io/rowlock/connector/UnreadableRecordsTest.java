@@ -40,7 +40,7 @@ class UnreadableRecordsTest {
     }
 
     @Test
-    void theApplicationMaySayWhatARecordIs(EmbeddedBroker broker) throws Exception {
+    void aFailureHandlerMayReplaceAnUnreadableRecord(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", "seven", "eight", "\0\0\0\0\0\0\0\11");
         Map<String, String> config = ofRowlock(
@@ -71,7 +71,7 @@ class UnreadableRecordsTest {
     }
 
     @Test
-    void theApplicationMaySayHowAPayloadIsWritten(EmbeddedBroker broker) throws Exception {
+    void aFailureHandlerMaySupplyTheBytesOfAPayload(EmbeddedBroker broker) throws Exception {
         Map<String, String> config = Map.of(
                 "mp.messaging.outgoing.out.connector", "rowlock",
                 "mp.messaging.outgoing.out.bootstrap.servers", broker.bootstrapServers(),
@@ -106,7 +106,7 @@ class UnreadableRecordsTest {
 
     /** Nobody named a deserializer, so that only the method says what a record should be. */
     @Test
-    void whatAMethodCannotReadHasFailed(EmbeddedBroker broker) throws Exception {
+    void aPayloadThatCannotBeConvertedFailsItsRecord(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", "no JSON", "{\"item\":\"tea\",\"count\":2}");
         // The good one is seen here before it is acknowledged.

@@ -13,7 +13,7 @@ import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 
-/** Tells every open page what becomes of the orders, beginning with the latest thousand lines. */
+/** Streams the status of orders to every open page, starting with the latest 1,000 lines. */
 @Path("/news")
 @Startup
 @ApplicationScoped
@@ -25,7 +25,7 @@ public class News {
 
     News(@Channel("news") @Merge Multi<Line> lines) {
         news = Multi.createBy().replaying().upTo(1_000).ofMulti(lines);
-        news.subscribe().with(line -> {}); // begins now, and not with the first page
+        news.subscribe().with(line -> {}); // Start consuming now, before the first page connects.
     }
 
     @Incoming("placed")

@@ -9,14 +9,14 @@ import java.util.UUID;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.jboss.resteasy.reactive.RestForm;
 
-/** Takes orders. The customer is the key, so that the orders of one are packed in the order in which they were placed. */
+/** Accepts orders. The customer is the record key, so each customer's orders are packed in sequence. */
 @Path("/orders")
 public class Orders {
 
     @Channel("orders")
     MutinyEmitter<Record<String, Order>> orders;
 
-    /** Answers once the order is kept by all replicas in sync: from then on it cannot be lost. */
+    /** Responds when all in-sync replicas have stored the order. */
     @POST
     public Uni<Order> place(@RestForm String customer, @RestForm String item, @RestForm int count) {
         Order order = new Order(UUID.randomUUID().toString(), customer, item, count);

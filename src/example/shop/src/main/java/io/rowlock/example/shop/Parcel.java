@@ -1,4 +1,4 @@
 package io.rowlock.example.shop;
 
-/** What the warehouse made of an order. */
+/** A packed order. */
 record Parcel(Order order, int grams) {}

@@ -1,4 +1,4 @@
 package io.rowlock.example.warehouse;
 
-/** What a customer wants. */
+/** A customer's order. */
 record Order(String id, String customer, String item, int count) {}

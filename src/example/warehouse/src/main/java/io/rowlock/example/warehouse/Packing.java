@@ -7,7 +7,7 @@ import java.util.NoSuchElementException;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 
-/** Packs one order after the other. What it throws makes the order a dead letter, and the next one is packed. */
+/** Packs orders one at a time. An exception sends the order to the dead-letter topic, and packing continues. */
 @ApplicationScoped
 public class Packing {
 

@@ -1,4 +1,4 @@
 package io.rowlock.example.warehouse;
 
-/** An order, packed. */
+/** A packed order. */
 record Parcel(Order order, int grams) {}

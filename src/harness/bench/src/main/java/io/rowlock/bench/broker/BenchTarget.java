@@ -39,13 +39,13 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * A broker, or a cluster of them, that takes part, running on fresh data.
+ * A running broker or cluster under test, started with empty data.
  *
- * @param name for the table
- * @param servers its processes; none where it cannot take part
- * @param postmaster its PostgreSQL, if it has one and that runs
- * @param topicConfigs for every topic it gets
- * @param closer what to close
+ * @param name the name in tables
+ * @param servers the broker processes, or none if the broker cannot run the case
+ * @param postmaster its PostgreSQL process, if one is running
+ * @param topicConfigs the configs of every topic that is created
+ * @param closer stops all processes
  */
 public record BenchTarget(
         String name,
@@ -54,13 +54,13 @@ public record BenchTarget(
         Map<String, String> topicConfigs,
         Closer closer)
         implements AutoCloseable {
-    /** Kafka's minute would let more data pile up on its side than on Rowlock's, which deletes at once. */
+    /** With its default delay of 1 minute, Kafka would retain more deleted data than Rowlock, which deletes at once. */
     private static final Map<String, String> KAFKA_SETTINGS = Map.of("log.segment.delete.delay.ms", "1000");
 
-    /** It keeps a file open for each partition, and ends when its process may open no more: with 20,000 it did. */
+    /** Kafka keeps a file open for each partition, and exits at the open-file limit, which 20,000 partitions reach. */
     private static final int KAFKA_PARTITIONS_MAX = 10_000;
 
-    /** Brokers refuse much more. */
+    /** Brokers reject much larger requests. */
     private static final int PARTITIONS_PER_REQUEST = 5_000;
 
     private static final Map<String, String> MIN_ISR_2 = Map.of("min.insync.replicas", "2");
@@ -197,7 +197,7 @@ public record BenchTarget(
         return home;
     }
 
-    /** The one broker of a contender that has no more. */
+    /** Returns the broker of a single-node target. */
     public ServerProcess server() {
         return servers.get(0);
     }
@@ -237,14 +237,14 @@ public record BenchTarget(
                 each.get();
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException(name + " refuses a record", e.getCause());
+            throw new IllegalStateException(name + " rejected a record", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
     }
 
-    /** Apache Kafka makes the topic for its groups when somebody first asks for one, which is not to be measured. */
+    /** Triggers the creation of Kafka's offsets topic, so that it is not part of a measurement. */
     public void awaitCoordinator() {
         callAdmin(
                 "find a coordinator",
@@ -262,14 +262,14 @@ public record BenchTarget(
         }
     }
 
-    /** Processor seconds of all brokers themselves so far. */
+    /** Returns the CPU seconds of all broker processes so far. */
     public double brokerCpuSeconds() {
         return servers.stream()
                 .mapToDouble(server -> CpuTime.ofProcess(server.pid()))
                 .sum();
     }
 
-    /** Processor seconds of the contender's PostgreSQL so far; 0 where there is none. */
+    /** Returns the CPU seconds of PostgreSQL so far, or 0 without one. */
     public double postgresCpuSeconds() {
         return postmaster.get().map(CpuTime::ofTree).orElse(0.0);
     }

@@ -1,6 +1,6 @@
 package io.rowlock.bench.broker;
 
-/** Whose acknowledgement means that the record is on the disk, and not only in the page cache. */
+/** Selects which brokers sync a record to disk before they acknowledge it. */
 public enum FsyncMode {
     NEITHER("neither syncs"),
     ROWLOCK("defaults (Rowlock syncs)"),

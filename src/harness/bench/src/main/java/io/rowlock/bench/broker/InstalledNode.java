@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node as the image has it, without a container: the same class path and options, and an ahead-of-time cache, which its first run makes when it ends.
+ * Runs a node as the Docker image does, but without a container: with the same class path, options and AOT cache. The
+ * first run writes the cache when it exits.
  */
 final class InstalledNode extends ServerProcess {
     private final Path javaHome;

@@ -2,12 +2,15 @@ package io.rowlock.bench.broker;
 
 import java.util.List;
 
-/** How the brokers of a case are started. Apache Kafka always has the heap that its start script gives it; the collector is the JVM's default. */
+/**
+ * Selects the JVM setup of a case's brokers. Apache Kafka always has its start script's heap. Both use the default
+ * collector.
+ */
 public enum LaunchMode {
     /** Rowlock's jar with the same heap. */
     SAME_HEAP,
 
-    /** Rowlock's jar with a heap that may grow as large: neither its image nor its README gives it a least size. */
+    /** Rowlock's jar with the same maximum heap but no minimum, as in its image and README. */
     GROWING_HEAP,
 
     /** Rowlock with the same heap, its image's class path and cache, and a PostgreSQL that runs already; both on the image's Java. */

@@ -1,4 +1,4 @@
-/** TODO */
+/** Starts and controls the brokers under test. */
 @NullMarked
 package io.rowlock.bench.broker;
 

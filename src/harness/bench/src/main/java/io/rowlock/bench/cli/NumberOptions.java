@@ -4,7 +4,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A command line of options that are all positive numbers: {@code --name number}. */
+/** Parses command-line options of the form {@code --name number}, where all numbers are positive. */
 public final class NumberOptions {
     private final Map<String, Double> values;
 
@@ -13,9 +13,9 @@ public final class NumberOptions {
     }
 
     /**
-     * Reads the options.
+     * Parses the options.
      *
-     * @param defaults every option that there is, with what holds where it is not given
+     * @param defaults every known option, with its default
      */
     public static NumberOptions parse(Map<String, Double> defaults, String... arguments) {
         Map<String, Double> values = new HashMap<>(defaults);

@@ -1,6 +1,6 @@
 package io.rowlock.bench.cli;
 
-/** The command line cannot be understood; the message says why. */
+/** Thrown for an invalid command line. */
 public final class UsageException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 

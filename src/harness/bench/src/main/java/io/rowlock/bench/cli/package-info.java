@@ -1,4 +1,4 @@
-/** TODO */
+/** Parses command-line options. */
 @NullMarked
 package io.rowlock.bench.cli;
 

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Consumers that commit synchronously in a loop, each on a thread of its own, with a group and an assigned partition of its own. */
+/** A load client whose consumers commit synchronously in a loop. Each has its own thread, group and partition. */
 public final class CommitLoop {
     private CommitLoop() {}
 

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The clients that put the load on: processes of their own, the same for every contender, at a stock client's defaults. */
+/**
+ * Runs the load clients as separate processes. They are the same for every broker, and use the default settings of
+ * Kafka's clients.
+ */
 public final class LoadGenerator {
     /**
-     * What a client says about its run.
+     * The result that a client reports.
      *
-     * @param megabytesPerSecond of payload, MB being 10^6 bytes
-     * @param p99Ms 99th percentile of the time to an acknowledgement
+     * @param megabytesPerSecond payload throughput, where 1 MB is 10^6 bytes
+     * @param p99Ms the 99th percentile of the time to an acknowledgment
      */
     public record Measured(double megabytesPerSecond, double p99Ms) {}
 
@@ -58,7 +61,7 @@ public final class LoadGenerator {
                 return new Measured(perSecond * recordBytes / 1e6, Double.parseDouble(line.group(3)));
             }
         }
-        throw new IllegalStateException("no line sums up " + records + " records:\n" + output);
+        throw new IllegalStateException("the client printed no summary line for " + records + " records:\n" + output);
     }
 
     /** A stock consumer that reads a topic of one partition from the beginning; seconds that it took. */
@@ -112,14 +115,14 @@ public final class LoadGenerator {
         return Long.parseLong(line.group(1)) / Double.parseDouble(line.group(2));
     }
 
-    /** Runs one of our own clients, which says in one line how it went. */
+    /** Runs one of this package's clients, and parses its summary line. */
     private static Matcher run(Class<?> client, Pattern summary, String... arguments) {
         List<String> command = java("-cp", System.getProperty("java.class.path"), client.getName());
         command.addAll(List.of(arguments));
         String output = run(command);
         Matcher line = summary.matcher(output);
         if (!line.find()) {
-            throw new IllegalStateException("no line sums up the run:\n" + output);
+            throw new IllegalStateException("the client printed no summary line:\n" + output);
         }
         return line;
     }

@@ -26,8 +26,9 @@ import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * Writes over many connections at once, more than there could be stock producers on one machine: each sends a batch of 15 records of 1 KiB, as full as a
- * stock producer's, and the next one when that was answered. One thread for all.
+ * A load client that produces over more connections than one machine could run Kafka producers for. Each connection
+ * keeps one batch of 15 records of 1 KiB in flight, the size of a default producer's batch. One thread serves all
+ * connections.
  */
 public final class ManyConnections {
     public static final int RECORD_BYTES = 1_024;
@@ -132,7 +133,7 @@ public final class ManyConnections {
         key.interestOps(connection.sending.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
     }
 
-    /** Reads what is there, and whether that completes the answer. */
+    /** Reads the available bytes, and returns whether the response is complete. */
     private boolean readResponse(Connection connection) throws IOException {
         ByteBuffer received = connection.received;
         if (connection.channel.read(received) < 0) {
@@ -144,7 +145,7 @@ public final class ManyConnections {
         received.flip().position(4);
         ProduceResponse answer = (ProduceResponse) AbstractResponse.parseResponse(received, HEADER);
         if (!answer.errorCounts().equals(Map.of(Errors.NONE, 1))) {
-            throw new IOException("refused: " + answer);
+            throw new IOException("the broker rejected a batch: " + answer);
         }
         received.clear();
         unacknowledged--;

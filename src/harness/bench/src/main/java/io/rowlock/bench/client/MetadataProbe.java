@@ -12,14 +12,14 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Asks a port for the metadata of all topics, as every client does first. */
+/** Sends a Metadata request for all topics over a plain socket. */
 public final class MetadataProbe {
     private static final short VERSION = 9;
     private static final int TIMEOUT_MS = 5_000;
 
     private MetadataProbe() {}
 
-    /** How many partitions with a leader a broker tells of; 0 where none answers yet. */
+    /** Returns the number of partitions that have a leader, or 0 if the broker does not respond yet. */
     public static long partitionsWithLeader(int port) {
         try (Socket socket = new Socket()) {
             return fetchMetadata(socket, port).topicMetadata().stream()
@@ -31,7 +31,7 @@ public final class MetadataProbe {
         }
     }
 
-    /** Connects a socket, which stays connected, and asks once. */
+    /** Connects the socket and sends one request. The socket stays open. */
     public static MetadataResponse fetchMetadata(Socket socket, int port) throws IOException {
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);
         socket.setSoTimeout(TIMEOUT_MS);

@@ -25,8 +25,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long records take from a stock producer to stock consumers in the same process. Each carries the time at which the rate wanted it sent, whenever that
- * was possible: a broker that stands still for a second is late for all the records of that second, and not for the one that waited (coordinated omission).
+ * A load client that measures end-to-end latency from a Kafka producer to consumers in the same process. Each record
+ * carries its scheduled send time instead of the actual one, which avoids coordinated omission.
  */
 public final class OpenLoop {
     public static final String CLIENT_ID = "open-loop";
@@ -112,11 +112,11 @@ public final class OpenLoop {
             producer.flush();
         }
         if (sendFailure.get() != null) {
-            throw new ExecutionException("a record was refused", sendFailure.get());
+            throw new ExecutionException("the broker rejected a record", sendFailure.get());
         }
     }
 
-    /** One that knows where it begins. */
+    /** Creates a consumer whose position is already resolved. */
     private Consumer<byte[], byte[]> consumer() {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "enable.auto.commit", false);
         Consumer<byte[], byte[]> consumer =
@@ -130,17 +130,17 @@ public final class OpenLoop {
     private Histogram read(Consumer<byte[], byte[]> from) {
         Histogram latencies = histogram();
         try (Consumer<byte[], byte[]> consumer = from) {
-            long lastHeard = System.nanoTime();
+            long lastReceived = System.nanoTime();
             for (int read = 0; read < records; ) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(1))) {
-                    lastHeard = System.nanoTime();
+                    lastReceived = System.nanoTime();
                     ByteBuffer value = ByteBuffer.wrap(record.value());
                     if (value.getInt() >= warmUp) {
-                        latencies.recordValue(lastHeard - value.getLong());
+                        latencies.recordValue(lastReceived - value.getLong());
                     }
                     read++;
                 }
-                if (System.nanoTime() - lastHeard > TIMEOUT.toNanos()) {
+                if (System.nanoTime() - lastReceived > TIMEOUT.toNanos()) {
                     throw new IllegalStateException(
                             "nothing for " + TIMEOUT + " after " + read + " of " + records + " records");
                 }

@@ -1,4 +1,4 @@
-/** TODO */
+/** Contains the clients that generate load. */
 @NullMarked
 package io.rowlock.bench.client;
 

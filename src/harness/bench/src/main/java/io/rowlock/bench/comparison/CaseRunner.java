@@ -11,36 +11,39 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.Function;
 
-/** Takes one contender through its runs, each on a topic of its own and with nothing left to do of the one before. Used by one thread. */
+/** Runs cases on one broker. Each run gets a new topic, and starts when the broker is idle. Not thread-safe. */
 final class CaseRunner implements AutoCloseable {
     /**
-     * So many topics stay after their runs. What a deleted one had in the page cache, a virtual machine may hand back to its host, and to
-     * get it again costs the next run several times what the write does.
+     * The number of topics that are retained after their runs. A virtual machine may return the page cache of a deleted
+     * topic to its host, and getting it back costs the next run several times as much as its writes.
      */
     private static final int RETAINED_TOPICS = 8;
 
-    /** Topics with more partitions go at once: they would be work for the broker during later runs. */
+    /** Topics with more partitions are deleted at once, because they would load the broker during later runs. */
     private static final int RETAINED_PARTITIONS_MAX = 100;
 
-    /** What a JVM compiled for its first client and topic it compiles anew for the second, and some of that for the third. */
+    /** The JIT recompiles code for the second client and topic, and partly for the third. */
     private static final int RUNS_TO_WARM_UP = 3;
 
     private final BenchTarget target;
     private final Deque<String> retainedTopics = new ArrayDeque<>();
     private int runs;
 
-    CaseRunner(BenchTarget contender) {
-        this.target = contender;
+    CaseRunner(BenchTarget target) {
+        this.target = target;
     }
 
-    /** Runs that are thrown away: one, or more for a contender that has just started; most for a cluster, whose nodes each get a part of the requests. */
+    /**
+     * Does at least one discarded run. A new broker gets more, and a cluster most, because each node sees only part of
+     * the requests.
+     */
     void warmUp(BenchCase each, double scale) {
         do {
             var unused = run(each, scale);
         } while (runs < RUNS_TO_WARM_UP * each.nodes());
     }
 
-    /** What was measured; no numbers where the contender cannot take part. */
+    /** Returns the measures of one run, or NaNs if the broker cannot run the case. */
     double[] run(BenchCase each, double scale) {
         return onNewTopic(each, scale, topic -> each.workload().run(target, topic, scale));
     }

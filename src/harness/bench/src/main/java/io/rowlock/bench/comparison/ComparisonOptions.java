@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command line.
+ * The command-line options of the side-by-side comparison.
  *
- * @param cases to be measured
- * @param pairs measured runs of each contender, after the warm-up
- * @param scale of the number of records, against what a case has at 1
- * @param file keeps finished runs, so that the same command goes on where it was interrupted; null to keep none
- * @param docs whether the documentation is written from the file
- * @param discardsRuns whether the runs that the file has of these cases at this scale are forgotten first
- * @param selfCheck whether Apache Kafka takes both sides: what the table then shows is noise
+ * @param cases the cases to measure
+ * @param pairs the measured runs of each side, after the warm-up
+ * @param scale the factor for each case's number of records
+ * @param file stores finished runs, so that an interrupted command can resume; null to store none
+ * @param docs whether to generate the documentation from the file
+ * @param discardsRuns whether to first discard the stored runs of these cases at this scale
+ * @param selfCheck whether Apache Kafka runs on both sides, which shows the noise
  */
 public record ComparisonOptions(
         List<BenchCase> cases,
@@ -32,16 +32,16 @@ public record ComparisonOptions(
         boolean discardsRuns,
         boolean selfCheck) {
     public static final String USAGE = """
-            Measures Rowlock and Apache Kafka side by side and prints a table in Markdown. Without a first word: these cases.
+            Measures Rowlock and Apache Kafka side by side and prints a table in Markdown. This is the default command.
 
               --cases a,b     which rows (default: all):
             %s
               --pairs n       measured runs of each, after a warm-up (default 5)
               --scale x       multiplies the number of records (default 1)
-              --file path     keeps finished runs: the same command goes on where it was interrupted
-              --docs          keeps them in docs/benchmarks, and writes the tables and plots of docs/benchmarks.md from all that is there;
+              --file path     stores finished runs, so that the same command resumes after an interruption
+              --docs          stores them in docs/benchmarks, and generates the tables and plots of the docs from all stored runs;
                               with --pairs 0 it measures nothing
-              --anew          forgets the kept runs of these cases at this scale, as after a change of the code; leave it out to go on
+              --anew          first discards the stored runs of these cases at this scale; use it after a code change
               --self-check    Apache Kafka against itself, to see the noise
             """.formatted(BenchCase.ALL.stream()
             .map(each -> "                  %-26s %s".formatted(each.name(), each.title()))
@@ -73,7 +73,8 @@ public record ComparisonOptions(
             }
         }
         if (anew && pairs == 0) {
-            throw new UsageException("--anew with --pairs 0 would forget runs and measure none: leave one of them out");
+            throw new UsageException(
+                    "--anew with --pairs 0 would discard runs and measure none. Remove one of the options");
         }
         return new ComparisonOptions(cases, pairs, scale, file, docs, anew, selfCheck);
     }

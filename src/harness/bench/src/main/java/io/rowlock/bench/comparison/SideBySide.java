@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures Rowlock and Apache Kafka in one run: both started on fresh data, warmed up for each case, then measured in turns. Cases that need the same of
- * their brokers share them, since a JVM takes longer to warm up than a case to be measured. Progress goes to standard error, the table to standard output.
+ * Compares Rowlock and Apache Kafka in one run. Both start with empty data, warm up for each case, and are measured
+ * alternately. Cases with the same setup share brokers, because warming up takes longer than measuring. Progress goes
+ * to standard error, and the table to standard output.
  */
 public final class SideBySide implements AutoCloseable {
     private static final long SETTLE_MILLIS = 2_000;
@@ -107,7 +108,7 @@ public final class SideBySide implements AutoCloseable {
             measure(each, series);
             profile(each);
         } catch (IllegalStateException e) {
-            // The others can still be measured, on new brokers, and this one again by the same command.
+            // Continue with the other cases on new brokers. Repeating the command retries this one.
             e.printStackTrace();
             close();
             return false;
@@ -135,7 +136,7 @@ public final class SideBySide implements AutoCloseable {
                     finished.add(side.of(series), PairedRuns.withScale(options.scale(), measured));
                 }
             }
-            // Who goes first changes, so that none always meets the disk as the same other left it.
+            // Alternate the order, so that no side always finds the disk as the same other side left it.
             Collections.reverse(sides);
         }
     }
@@ -177,7 +178,7 @@ public final class SideBySide implements AutoCloseable {
         running.clear();
     }
 
-    /** Time for both to end what a run left to do. */
+    /** Waits for the brokers to finish the background work of a run. */
     public static void settle() {
         sleep(SETTLE_MILLIS);
     }

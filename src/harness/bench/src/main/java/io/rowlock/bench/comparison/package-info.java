@@ -1,4 +1,4 @@
-/** TODO */
+/** Runs the side-by-side comparison of Rowlock and Apache Kafka. */
 @NullMarked
 package io.rowlock.bench.comparison;
 

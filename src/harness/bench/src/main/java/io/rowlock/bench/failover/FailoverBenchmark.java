@@ -19,17 +19,17 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * How long partitions and a group stand still when a node of three fails, again and again: from the fault until a record of each partition that the node led is
- * acknowledged, and until a group that it coordinated commits.
+ * Measures failover when 1 of 3 nodes fails. It reports the time until each partition that the node led acknowledges a
+ * record, and until a group that it coordinated commits.
  */
 public final class FailoverBenchmark {
     public static final String USAGE = """
-            failover          measures how long failovers take, on Rowlock and on Apache Kafka; goes on where it was interrupted
+            failover          measures how long failovers take, on Rowlock and on Apache Kafka; resumes after an interruption
               --kills n       kill -9 of a node of Rowlock (default 30)
-              --pauses n      SIGSTOP of one (default 10)
-              --cuts n        one cut off from the others and from PostgreSQL (default 10)
+              --pauses n      SIGSTOP of a node of Rowlock (default 10)
+              --cuts n        a node of Rowlock isolated from its peers and from PostgreSQL (default 10)
               --kafka-kills n kill -9 of a node of Apache Kafka (default 10)
-              --file path     keeps finished runs (default src/harness/bench/target/failover-times.tsv)
+              --file path     stores finished runs (default src/harness/bench/target/failover-times.tsv)
             """;
 
     private static final int NODES = 3;
@@ -90,7 +90,7 @@ public final class FailoverBenchmark {
         return home;
     }
 
-    /** Leaves no process behind where not all of them start. */
+    /** Stops all processes if the start fails. */
     private static void start(Runnable start, BenchTarget.Closer close) {
         try {
             start.run();

@@ -18,7 +18,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** A stock producer that sends to all partitions of a topic all the time, and a stock consumer that commits, each on a thread of its own. */
+/**
+ * Runs a Kafka producer that continuously sends to all partitions of a topic, and a consumer that commits, each on its
+ * own thread.
+ */
 final class FailoverClients implements AutoCloseable {
     private static final long PAUSE_MILLIS = 5;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -114,12 +117,13 @@ final class FailoverClients implements AutoCloseable {
     }
 
     /**
-     * Waits until all go on that a fault has hit.
+     * Waits until the partitions and the group recover from a fault.
      *
-     * @param began when it began, in monotonic nanoseconds, from which on time is measured
-     * @param happened when it had happened: only what was sent later counts
-     * @param led the partitions
-     * @return milliseconds until a record of the last partition was acknowledged, and until a commit was, or a minute where none was
+     * @param began when the fault injection began, in monotonic nanoseconds. Times are measured from here
+     * @param happened when the fault was in effect. Only later requests count
+     * @param led the partitions that the failed node led
+     * @return the milliseconds until all partitions had acknowledged a record, and until a commit succeeded (at most 1
+     *     minute)
      */
     double[] recovery(long began, long happened, Set<Integer> led) {
         since = happened;
@@ -143,7 +147,7 @@ final class FailoverClients implements AutoCloseable {
 
     private void await(BooleanSupplier condition) {
         if (!waitUntil(condition)) {
-            throw new IllegalStateException("not all went on within " + TIMEOUT + ": " + firsts);
+            throw new IllegalStateException("the clients did not recover within " + TIMEOUT + ": " + firsts);
         }
     }
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * One kind of fault on one kind of cluster, as often as it is to be measured.
+ * One kind of fault on one kind of cluster.
  *
- * @param name of the series
- * @param title for the reader
- * @param runs how many of them
- * @param cluster starts three nodes
- * @param usesDefaultTimeouts whether clients have their default limits of time; else they give a request half a second, since one that waits for a silent node
- *     measures its own patience
+ * @param name the series name in the results file
+ * @param title the title in the table
+ * @param runs how often the fault is measured
+ * @param cluster starts 3 nodes
+ * @param usesDefaultTimeouts false for a request timeout of 500 ms. With a silent node, the default would measure only
+ *     the client's timeout
  */
 record FailoverScenario(String name, String title, int runs, Starter cluster, boolean usesDefaultTimeouts) {
 
@@ -24,12 +24,12 @@ record FailoverScenario(String name, String title, int runs, Starter cluster, bo
     }
 
     /**
-     * A cluster that runs. Nodes are known by their ids, from 1 on.
+     * A running cluster. Node ids start at 1.
      *
-     * @param nodes in the order of their ids
-     * @param fault makes it happen to a node, and returns when it has
-     * @param repair ends it, and returns when the node serves again
-     * @param close ends all processes
+     * @param nodes in id order
+     * @param fault injects the fault into a node, and returns when it is in effect
+     * @param repair removes the fault, and returns when the node serves again
+     * @param close stops all processes
      */
     record Running(
             List<? extends ServerProcess> nodes, IntConsumer fault, IntConsumer repair, BenchTarget.Closer close) {}

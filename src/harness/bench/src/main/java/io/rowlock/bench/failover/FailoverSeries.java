@@ -21,14 +21,17 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** One {@link FailoverScenario} after the other on one cluster, each begun when all replicas are in sync and the first ones lead. */
+/**
+ * Repeats a {@link FailoverScenario} on one cluster. Each run starts when the ISRs are full and the preferred replicas
+ * lead.
+ */
 final class FailoverSeries {
     private static final String TOPIC = "failover";
     private static final List<List<Integer>> REPLICAS = List.of(
             List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(1, 3, 2), List.of(2, 1, 3), List.of(3, 2, 1));
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 200;
-    /** For what a node takes back by itself, such as its share of the groups. */
+    /** Time for a recovered node to take back its share of the groups. */
     private static final long SETTLE_MILLIS = 3_000;
 
     private final FailoverScenario scenario;
@@ -101,7 +104,7 @@ final class FailoverSeries {
         return only(await(admin.describeTopics(List.of(TOPIC)).allTopicNames())).partitions();
     }
 
-    /** Of an answer about one thing. */
+    /** Returns the only value of a response. */
     private static <T> T only(Map<String, T> answer) {
         return answer.values().iterator().next();
     }
@@ -115,7 +118,7 @@ final class FailoverSeries {
         return led;
     }
 
-    /** All are in sync, and each node leads the partitions of which it has the first replica. */
+    /** Waits until all replicas are in the ISR and the preferred replicas lead. */
     private void awaitStable() {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!partitions().stream()
@@ -124,11 +127,11 @@ final class FailoverSeries {
             expectWithin(deadline, "all replicas are in sync");
         }
         while (!partitions().stream().allMatch(FailoverSeries::hasPreferredLeader)) {
-            // Some may have them already: that is no failure.
+            // ELECTION_NOT_NEEDED for some partitions is not a failure.
             Map<TopicPartition, Optional<Throwable>> unused =
                     await(admin.electLeaders(ElectionType.PREFERRED, null).partitions());
             SideBySide.sleep(POLL_MILLIS);
-            expectWithin(deadline, "the first replicas lead");
+            expectWithin(deadline, "the preferred replicas lead");
         }
         SideBySide.sleep(SETTLE_MILLIS);
     }
@@ -144,11 +147,11 @@ final class FailoverSeries {
         }
     }
 
-    private static <T> T await(KafkaFuture<T> question) {
+    private static <T> T await(KafkaFuture<T> result) {
         try {
-            return question.get();
+            return result.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the cluster refuses", e.getCause());
+            throw new IllegalStateException("an admin request failed", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);

@@ -1,4 +1,4 @@
-/** TODO */
+/** Measures failover times. */
 @NullMarked
 package io.rowlock.bench.failover;
 

@@ -39,13 +39,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The floor under every broker's cost: just enough of one for stock clients to write to a {@link BareConnection} and read from it. It has
- * no sequences, segments, bounds or recovery. Thread-safe.
+ * A minimal broker that shows the floor of any broker's cost. It serves just enough for Kafka's clients to produce and
+ * fetch. It has no sequence checks, segments, limits or recovery. Thread-safe.
  */
 public final class BareBroker {
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
-    /** The newest version of each that is answered: all of them name topics, and need no ids. */
+    /** The highest version served of each API. All of these use topic names instead of ids. */
     private static final Map<ApiKey, Integer> VERSIONS = Map.of(
             ApiKey.API_VERSIONS,
             3,
@@ -82,7 +82,7 @@ public final class BareBroker {
     /**
      * Serves until the process is ended.
      *
-     * @param arguments directory for the files, whether to sync before acknowledging, its place among the nodes from 0 on, the port of each node
+     * @param arguments directory for the files, whether to sync before acknowledging, its index among the nodes, the port of each node
      */
     public static void main(String... arguments) throws IOException {
         List<InetSocketAddress> nodes = Stream.of(arguments)
@@ -104,7 +104,10 @@ public final class BareBroker {
         return requireNonNull(topics.get(topic), topic).get(partition);
     }
 
-    /** To all but Produce, about one topic at a time; consumers read its first partition, and commit for one. */
+    /**
+     * Serves every API except Produce, for one topic a request. Fetch reads only partition 0, and OffsetCommit takes
+     * one partition.
+     */
     ApiMessage respond(ApiKey api, ApiMessage request) throws IOException, InterruptedException {
         return switch (api) {
             case API_VERSIONS -> versions();
@@ -124,7 +127,7 @@ public final class BareBroker {
                         .setPort(nodes.get(0).getPort());
             case OFFSET_COMMIT ->
                 commit(((OffsetCommitRequest) request).topics().get(0));
-            default -> throw new IOException(api + " was not offered");
+            default -> throw new IOException(api + " is not supported");
         };
     }
 

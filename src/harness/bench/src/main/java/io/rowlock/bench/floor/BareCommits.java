@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** What PostgreSQL gives a single client at best: the upsert of one row of committed offsets, each with a commit of its own, nothing else. One thread at a time. */
+/** The floor for offset commits: upserts one row in PostgreSQL, with one transaction each. Not thread-safe. */
 public final class BareCommits implements AutoCloseable {
     private static final String CREATE = """
             CREATE TABLE IF NOT EXISTS public.bare_loop (
@@ -50,7 +50,7 @@ public final class BareCommits implements AutoCloseable {
         }
     }
 
-    /** Options by which another JVM is told of {@code postgres}. */
+    /** Returns the system properties that pass {@code postgres} to another JVM. */
     static List<String> properties(PostgresAccess postgres) {
         return List.of(
                 "-Dbare.url=" + postgres.url(),
@@ -58,7 +58,7 @@ public final class BareCommits implements AutoCloseable {
                 "-Dbare.password=" + postgres.password());
     }
 
-    /** To the PostgreSQL that this JVM was told of. */
+    /** Connects to the PostgreSQL that {@link #properties} describe. */
     static BareCommits fromSystemProperties() {
         return new BareCommits(new PostgresAccess(
                 System.getProperty("bare.url"), System.getProperty("bare.user"), System.getProperty("bare.password")));

@@ -28,9 +28,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What no broker can leave out, on one thread: batches are received, checksummed, written, perhaps synced and replicated, and answered, or sent. */
+/**
+ * Serves one connection of a {@link BareBroker} on one thread. It receives, checksums, writes, optionally syncs and
+ * replicates, and responds.
+ */
 final class BareConnection implements Runnable {
-    /** Requests that a stock producer has under way: no sync can cover more. */
+    /** The requests that Kafka's producer keeps in flight, which is the most that one sync can cover. */
     private static final int IN_FLIGHT = 5;
 
     private static final int REQUEST_BYTES_MAX = 2 << 20;
@@ -45,7 +48,7 @@ final class BareConnection implements Runnable {
     private final Set<BareLog> unwritten = new HashSet<>();
     private int pendingResponses;
 
-    /** Whether the next requests follow at once, so that a sync had better wait for them. */
+    /** Whether more requests are expected at once, so that the sync should wait for them. */
     private boolean delaysSync;
 
     BareConnection(BareBroker broker, SocketChannel socket, List<InetSocketAddress> others, boolean syncs) {

@@ -10,9 +10,12 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The least that replication takes: what a client sent goes to the other {@link BareBroker}s as it is, and they answer. Used by one thread. */
+/**
+ * Minimal replication: forwards a client's requests unchanged to the other {@link BareBroker}s, and waits for their
+ * responses. Not thread-safe.
+ */
 final class BareFollowers implements Closeable {
-    /** By this address they tell a leader from a client. */
+    /** The source address by which followers tell a leader from a client. */
     private static final InetSocketAddress LEADER_ADDRESS = new InetSocketAddress("127.0.0.2", 0);
 
     private final List<SocketChannel> sockets = new ArrayList<>();
@@ -36,7 +39,7 @@ final class BareFollowers implements Closeable {
         }
     }
 
-    /** @param bytes of the leader's own answers: theirs are as long */
+    /** @param bytes the size of the leader's responses, which equals that of each follower's */
     void awaitResponses(int bytes) throws IOException {
         for (SocketChannel socket : sockets) {
             for (int left = bytes; left > 0; left -= responses.position()) {

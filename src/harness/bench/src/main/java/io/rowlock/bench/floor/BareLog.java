@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A partition of a {@link BareBroker}: one file, and where each write to it ended. One thread writes, any reads. */
+/**
+ * A partition of a {@link BareBroker}: one file, and the end offset and position of each write. One thread writes, and
+ * any thread reads.
+ */
 final class BareLog implements Closeable {
     /** Whole batches in a file. */
     record FileRange(FileChannel file, long position, int sizeInBytes) implements Records {}

@@ -1,4 +1,4 @@
-/** TODO */
+/** Contains a minimal broker that shows the floor of any broker's cost. */
 @NullMarked
 package io.rowlock.bench.floor;
 

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a broker spends processor time on. A sample belongs to the first of these that has a frame in its stack. */
+/**
+ * Categories of a broker's CPU time. A profiler sample belongs to the first category that matches a frame of its stack.
+ */
 public enum CpuCategory {
     COMPILING("JIT", "CompileBroker::|NMethodSweeper::"),
     SQL("SQL", "org/postgresql/|org/hibernate/|io/agroal/|io/rowlock/node/metadata/"),
@@ -23,7 +25,7 @@ public enum CpuCategory {
         this.frames = Pattern.compile(frames);
     }
 
-    /** How many samples each has, in their order, of lines that hold a stack, a space and a count. */
+    /** Counts the samples of each category, in declaration order. Each line holds a stack, a space and a count. */
     public static double[] samples(List<String> stacks) {
         double[] samples = new double[values().length];
         for (String line : stacks) {
@@ -36,7 +38,7 @@ public enum CpuCategory {
         return samples;
     }
 
-    /** For the reader, in their order. */
+    /** Returns the column titles, in declaration order. */
     public static List<String> titles() {
         return Arrays.stream(values()).map(each -> each.title).toList();
     }

@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Processor time of running processes, from {@code /proc/PID/stat} (Linux). */
+/** Reads the CPU time of running processes from {@code /proc/PID/stat} (Linux). */
 public final class CpuTime {
     /** USER_HZ: what the kernel counts these fields in on every architecture that Rowlock is built for. */
     private static final double TICKS_PER_SECOND = 100;
@@ -48,7 +48,7 @@ public final class CpuTime {
         } catch (NoSuchFileException e) {
             return new long[CHILDREN_SYSTEM + 1];
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the processor time of " + pid, e);
+            throw new UncheckedIOException("cannot read the CPU time of " + pid, e);
         }
     }
 }

@@ -4,47 +4,47 @@ import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.comparison.SideBySide;
 
 /**
- * Processor time of a contender.
+ * The CPU time of a broker under test.
  *
- * @param broker of all its brokers
- * @param postgres of its PostgreSQL; 0 where there is none
+ * @param broker of all broker processes
+ * @param postgres of its PostgreSQL, or 0 without one
  */
 public record CpuUsage(double broker, double postgres) {
     private static final long POLL_MILLIS = 250;
     private static final int POLLS_MAX = 240;
 
-    /** Of one processor, for each broker. */
+    /** The share of one CPU below which a broker counts as idle. */
     private static final double QUIET_SHARE = 0.15;
 
-    /** Seconds until now. */
-    public static CpuUsage current(BenchTarget contender) {
-        return new CpuUsage(contender.brokerCpuSeconds(), contender.postgresCpuSeconds());
+    /** Returns the CPU seconds used so far. */
+    public static CpuUsage current(BenchTarget target) {
+        return new CpuUsage(target.brokerCpuSeconds(), target.postgresCpuSeconds());
     }
 
-    /** What was spent since {@code before}, for each of these units. */
-    public static CpuUsage spent(BenchTarget contender, CpuUsage before, double units) {
-        CpuUsage now = current(contender);
+    /** Returns the CPU seconds used since {@code before}, divided by {@code units}. */
+    public static CpuUsage spent(BenchTarget target, CpuUsage before, double units) {
+        CpuUsage now = current(target);
         return new CpuUsage((now.broker - before.broker) / units, (now.postgres - before.postgres) / units);
     }
 
-    /** Waits, a minute at most, for what brokers go on with after they have answered: making and deleting logs, compiling. */
-    public static void awaitQuiet(BenchTarget contender) {
-        double quietSeconds = QUIET_SHARE * contender.servers().size() * POLL_MILLIS / 1_000;
+    /** Waits up to 1 minute for background work to finish, such as creating and deleting logs, and JIT compilation. */
+    public static void awaitQuiet(BenchTarget target) {
+        double quietSeconds = QUIET_SHARE * target.servers().size() * POLL_MILLIS / 1_000;
         for (int look = 0; look < POLLS_MAX; look++) {
-            double before = contender.brokerCpuSeconds();
+            double before = target.brokerCpuSeconds();
             SideBySide.sleep(POLL_MILLIS);
-            if (contender.brokerCpuSeconds() - before < quietSeconds) {
+            if (target.brokerCpuSeconds() - before < quietSeconds) {
                 return;
             }
         }
     }
 
-    /** The share of one processor over some time, after a moment for what is still going on. */
-    public static CpuUsage whileIdle(BenchTarget contender, double seconds) {
+    /** Returns the share of one CPU that is used over {@code seconds}, after a short settling time. */
+    public static CpuUsage whileIdle(BenchTarget target, double seconds) {
         SideBySide.settle();
-        CpuUsage before = current(contender);
+        CpuUsage before = current(target);
         long begin = System.nanoTime();
         SideBySide.sleep((long) (seconds * 1_000));
-        return spent(contender, before, (System.nanoTime() - begin) / 1e9);
+        return spent(target, before, (System.nanoTime() - begin) / 1e9);
     }
 }

@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The kernel's copies of files in memory (Linux). */
+/** Drops files from the page cache (Linux). */
 public final class PageCache {
     private PageCache() {}
 
-    /** Brings the segments in a directory to the disk and has the kernel forget them, by {@code posix_fadvise}, for which Java has no call. */
+    /**
+     * Syncs the segments in a directory and drops them from the cache. Uses {@code dd}, because Java lacks
+     * {@code posix_fadvise}.
+     */
     public static void drop(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.toString().endsWith(".log")).forEach(PageCache::dropFile);

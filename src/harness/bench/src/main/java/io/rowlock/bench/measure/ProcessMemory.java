@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Memory of running processes, in bytes (Linux). */
+/** Reads the memory use of running processes, in bytes (Linux). */
 public final class ProcessMemory {
 
     private ProcessMemory() {}

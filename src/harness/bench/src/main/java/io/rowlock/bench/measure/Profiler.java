@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Has async-profiler sample the processor time of running brokers. Used by one thread. */
+/** Samples the CPU time of running brokers with async-profiler. Not thread-safe. */
 public final class Profiler {
     private static final Path HOME = ProjectLayout.root().resolve("src/harness/bench/target/profiles");
     private static final Path LIBRARY = HOME.resolve("libasyncProfiler.so");
@@ -28,22 +28,22 @@ public final class Profiler {
      *
      * @throws IllegalStateException if a broker does not take the profiler
      */
-    public static List<String> stacks(BenchTarget contender, String name, Runnable work) {
+    public static List<String> stacks(BenchTarget target, String name, Runnable work) {
         try {
             unpack();
-            for (ServerProcess server : contender.servers()) {
+            for (ServerProcess server : target.servers()) {
                 sendCommand(server, "start,event=cpu,interval=1ms");
             }
             work.run();
             List<String> stacks = new ArrayList<>();
-            for (int i = 0; i < contender.servers().size(); i++) {
+            for (int i = 0; i < target.servers().size(); i++) {
                 Path file = HOME.resolve(name + "-" + i + ".collapsed");
-                sendCommand(contender.servers().get(i), "stop,collapsed,file=" + file);
+                sendCommand(target.servers().get(i), "stop,collapsed,file=" + file);
                 stacks.addAll(Files.readAllLines(file));
             }
             return stacks;
         } catch (IOException | AttachNotSupportedException | AgentLoadException | AgentInitializationException e) {
-            throw new IllegalStateException("cannot profile " + contender.name(), e);
+            throw new IllegalStateException("cannot profile " + target.name(), e);
         }
     }
 

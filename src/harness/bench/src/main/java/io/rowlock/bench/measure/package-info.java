@@ -1,4 +1,4 @@
-/** TODO */
+/** Reads the CPU time, memory and profiles of running processes. */
 @NullMarked
 package io.rowlock.bench.measure;
 

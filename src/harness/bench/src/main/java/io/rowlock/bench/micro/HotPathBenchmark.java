@@ -61,10 +61,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * What the pieces of producing and fetching cost by themselves, for a request with a batch of 15 records of 1 KiB, so that a slower one shows where it is. Run
- * by JMH.
- */
+/** JMH benchmarks of the single steps of a produce and a fetch, for a request with one batch of 15 records of 1 KiB. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -72,8 +69,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(2)
 public class HotPathBenchmark {
     public static final String USAGE = """
-            pieces            measures the pieces of producing and fetching by themselves, with JMH, which takes the options: -h shows them
-              -prof gc        what they allocate, too
+            pieces            measures the single steps of a produce and a fetch with JMH; -h lists its options
+              -prof gc        also measures allocation
             """;
 
     /** A request as a stock client sends it, and what is in it. */
@@ -200,7 +197,7 @@ public class HotPathBenchmark {
                 .buffer();
     }
 
-    /** Cut a request out of what a connection received, and hand it over. */
+    /** Extracts a request frame from the received bytes, and dispatches it. */
     @Benchmark
     public long frame(Request request) {
         request.channel.writeInbound(request.bytes.retainedDuplicate());
@@ -238,7 +235,7 @@ public class HotPathBenchmark {
         return log.log.view();
     }
 
-    /** The same, and bring it to the disk. */
+    /** Writes the batch to a log, and syncs it. */
     @Benchmark
     public long sync(Request request, Log log) throws IOException {
         log.append(request.batch);
@@ -253,7 +250,7 @@ public class HotPathBenchmark {
         return log.log.view().isHot(log.offset());
     }
 
-    /** Decide what a fetch of 1 MiB from an offset on gets, up to the region of the file that is to be sent. */
+    /** Finds the file region for a fetch of 1 MiB from an offset. */
     @Benchmark
     public int fetchPlan(FullLog log) throws IOException {
         FetchSlice slice = (FetchSlice) log.log.read(log.log.view(), log.offset(), Long.MAX_VALUE, 1 << 20, true);

@@ -1,4 +1,4 @@
-/** TODO */
+/** Contains the JMH microbenchmarks. */
 @NullMarked
 package io.rowlock.bench.micro;
 

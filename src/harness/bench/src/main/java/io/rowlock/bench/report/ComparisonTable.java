@@ -5,7 +5,7 @@ import io.rowlock.bench.workload.BenchWorkload;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The table, row by row as the cases end. */
+/** Formats the results of the side-by-side comparison as a Markdown table. */
 public final class ComparisonTable {
     private ComparisonTable() {}
 
@@ -14,7 +14,7 @@ public final class ComparisonTable {
                 + "| --- | --- | --- | --- | --- |";
     }
 
-    /** What was measured of a case, a line for each measure; nothing where no pair was. */
+    /** Returns one row for each measure of a case, or nothing if no pair is complete. */
     public static String rows(BenchCase each, PairedRuns pairs) {
         StringBuilder rows = new StringBuilder();
         String title =

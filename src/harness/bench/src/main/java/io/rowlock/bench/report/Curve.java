@@ -14,12 +14,13 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Something that grows from case to case, to show what the first measure of each does with it. Every case that belongs to it is in it by itself.
+ * A series of cases that differ in one parameter, for plotting their first measure. Cases are selected by their
+ * properties.
  *
- * @param name of its file
- * @param title of what grows
- * @param position of a case on the axis; not a number for one that does not belong to it
- * @param label of a place
+ * @param name the name of the plot's file
+ * @param title the title of the x axis
+ * @param position a case's x value, or NaN if the case is not on this curve
+ * @param label formats an x value
  */
 record Curve(String name, String title, ToDoubleFunction<BenchCase> position, DoubleFunction<String> label) {
     static final List<Curve> ALL = List.of(
@@ -64,7 +65,7 @@ record Curve(String name, String title, ToDoubleFunction<BenchCase> position, Do
         return number < 1_000 ? "%.0f".formatted(number) : "%.0fk".formatted(number / 1_000);
     }
 
-    /** What was measured along it, from left to right, and at one scale: longer runs cost less for each byte. */
+    /** Returns the points from left to right. All have the same scale, because longer runs cost less per byte. */
     List<Plot.Point> points(FinishedRuns finished) {
         List<BenchCase> measured = BenchCase.ALL.stream()
                 .filter(each -> !Double.isNaN(position.applyAsDouble(each)))
@@ -85,7 +86,7 @@ record Curve(String name, String title, ToDoubleFunction<BenchCase> position, Do
                 .toList();
     }
 
-    /** How the latencies of a case are distributed: the share of records that took longer grows smaller to the right. */
+    /** Returns the latency percentiles of a case as points. */
     static List<Plot.Point> latencies(BenchCase each, FinishedRuns finished) {
         PairedRuns pairs = PairedRuns.largest(each.name(), finished).completePairs();
         if (pairs.count() == 0) {

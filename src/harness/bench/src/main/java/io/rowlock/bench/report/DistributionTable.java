@@ -3,7 +3,7 @@ package io.rowlock.bench.report;
 import java.util.List;
 import java.util.Locale;
 
-/** Many measurements of the same thing as a row of a table. */
+/** Formats repeated measurements as table rows with the minimum, median, p90 and maximum. */
 public final class DistributionTable {
     public static final String HEAD = "| fault | runs | until | min, ms | median, ms | p90, ms | max, ms |\n"
             + "| --- | --- | --- | --- | --- | --- | --- |";
@@ -32,7 +32,7 @@ public final class DistributionTable {
                 percentile(sorted, 100));
     }
 
-    /** The least of them that so many percent are not above. */
+    /** Returns the nearest-rank percentile. */
     static double percentile(double[] sorted, int percent) {
         int rank = (int) Math.ceil(percent / 100.0 * sorted.length);
         return sorted[Math.max(1, rank) - 1];

@@ -12,8 +12,8 @@ import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of finished runs, in a file with a line for each, so that a command that was interrupted goes on where it ended. Without a file they are in
- * memory alone. Used by one thread.
+ * Stores the results of finished runs, one line each, so that an interrupted command can resume. Without a file, the
+ * results stay in memory. Not thread-safe.
  */
 public final class FinishedRuns {
     private static final String NOTE = "# ";
@@ -25,12 +25,12 @@ public final class FinishedRuns {
         this.file = file;
     }
 
-    /** Those in a file, which need not be there yet; what comes is added to it. */
+    /** Loads the runs from a file, which need not exist. New runs are appended to it. */
     public static FinishedRuns in(Path file) throws IOException {
         FinishedRuns runs = new FinishedRuns(file.toAbsolutePath());
         if (Files.exists(file)) {
             String text = Files.readString(file);
-            // What has no end of line was interrupted in the middle.
+            // An interrupted write leaves a last line without a newline.
             String whole = text.substring(0, text.lastIndexOf('\n') + 1);
             Files.writeString(file, whole);
             runs.lines.addAll(whole.lines().toList());
@@ -38,7 +38,7 @@ public final class FinishedRuns {
         return runs;
     }
 
-    /** None yet, and none is kept. */
+    /** Returns an empty store without a file. */
     public static FinishedRuns inMemory() {
         return new FinishedRuns(null);
     }
@@ -55,7 +55,7 @@ public final class FinishedRuns {
                 .toList();
     }
 
-    /** What was said about the runs. */
+    /** Returns the notes about the runs. */
     List<String> notes() {
         return lines.stream()
                 .filter(line -> line.startsWith(NOTE))
@@ -63,21 +63,21 @@ public final class FinishedRuns {
                 .toList();
     }
 
-    /** Says something about the runs that follow, unless it was said before. */
+    /** Adds a note about the following runs, unless it exists already. */
     public void note(String text) {
         if (!notes().contains(text)) {
             add(NOTE + text);
         }
     }
 
-    /** Forgets the runs of a series that began with {@code first}; they are gone from the file when this returns. */
+    /** Removes the runs of a series whose first value is {@code first}, also from the file. */
     public void remove(String series, double first) throws IOException {
         if (lines.removeIf(line -> line.startsWith(series + "\t" + first + "\t")) && file != null) {
             Files.write(file, lines);
         }
     }
 
-    /** One more, which is in the file when this returns. */
+    /** Adds a run, and appends it to the file. */
     public void add(String series, double... measured) {
         add(series + "\t" + DoubleStream.of(measured).mapToObj(Double::toString).collect(Collectors.joining("\t")));
     }
@@ -88,7 +88,7 @@ public final class FinishedRuns {
                 Files.createDirectories(file.getParent());
                 Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             } catch (IOException e) {
-                throw new IllegalStateException("cannot keep a finished run in " + file, e);
+                throw new IllegalStateException("cannot store a finished run in " + file, e);
             }
         }
         lines.add(line);

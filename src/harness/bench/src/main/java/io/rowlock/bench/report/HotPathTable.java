@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What JMH measured of {@link HotPathBenchmark}, from the file that it writes with {@code -prof gc -rf csv}. */
+/** Formats the results of {@link HotPathBenchmark} from the file that JMH writes with {@code -prof gc -rf csv}. */
 public final class HotPathTable {
     private static final String PREFIX = HotPathBenchmark.class.getName() + ".";
     private static final String ALLOCATED = ":gc.alloc.rate.norm";

@@ -1,32 +1,31 @@
 package io.rowlock.bench.report;
 
-import io.rowlock.bench.floor.BareBroker;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
 /**
- * What was measured of a case: the runs of both sides, of which each is one half of a pair. Kept with the scale in front, since runs of different sizes do not
- * belong together.
+ * The runs of both sides of one case at one scale. The n-th runs of the sides form a pair. Each stored run starts with
+ * its scale, because runs of different sizes are not comparable.
  *
- * @param floor the runs of a {@link BareBroker} between them; for most cases none
+ * @param floor the runs of the {@code BareBroker}, which most cases lack
  */
 public record PairedRuns(double scale, List<double[]> left, List<double[]> right, List<double[]> floor) {
 
-    /** Who ran. */
+    /** The side that a run measured. */
     public enum Side {
         LEFT,
         RIGHT,
         FLOOR;
 
-        /** What its runs of a case are kept as. */
+        /** Returns the series name under which this side's runs of a case are stored. */
         public String of(String name) {
             return name + " " + name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Those at one scale, in their order. */
+    /** Returns the runs at one scale, in order. */
     public static PairedRuns of(String name, double scale, FinishedRuns finished) {
         return new PairedRuns(
                 scale,
@@ -35,7 +34,7 @@ public record PairedRuns(double scale, List<double[]> left, List<double[]> right
                 runs(Side.FLOOR.of(name), scale, finished));
     }
 
-    /** Those at the largest scale that there is; maybe none. */
+    /** Returns the runs at the largest stored scale, which may be none. */
     static PairedRuns largest(String name, FinishedRuns finished) {
         double scale = finished.of(Side.RIGHT.of(name)).stream()
                 .mapToDouble(run -> run[0])
@@ -44,13 +43,13 @@ public record PairedRuns(double scale, List<double[]> left, List<double[]> right
         return of(name, scale, finished);
     }
 
-    /** As it is kept. */
+    /** Returns a run in its stored form, with the scale first. */
     public static double[] withScale(double scale, double... measured) {
         return DoubleStream.concat(DoubleStream.of(scale), Arrays.stream(measured))
                 .toArray();
     }
 
-    /** Those of one side at one scale. */
+    /** Returns the runs of one series at one scale. */
     public static List<double[]> runs(String series, double scale, FinishedRuns finished) {
         return finished.of(series).stream()
                 .filter(run -> run[0] == scale)

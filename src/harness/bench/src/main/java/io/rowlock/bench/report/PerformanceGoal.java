@@ -10,9 +10,9 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * What a measure of a case is to be: as a share of Apache Kafka's, or by itself where Apache Kafka has no such figure.
+ * A goal for one measure of a case: a ratio to Apache Kafka's result, or an absolute value where Kafka has none.
  *
- * @param atMost whether less is better
+ * @param atMost whether lower is better
  */
 record PerformanceGoal(BenchCase benchCase, String measure, boolean atMost, double bound) {
     static final List<PerformanceGoal> ALL = List.of(
@@ -40,7 +40,7 @@ record PerformanceGoal(BenchCase benchCase, String measure, boolean atMost, doub
         return new PerformanceGoal(BenchCase.named(name), measure, false, bound);
     }
 
-    /** All that were measured, beside what came of it. */
+    /** Returns a table of the measured goals and their results. */
     static String table(FinishedRuns finished) {
         MarkdownTable table = new MarkdownTable("case", "work", "measure", "aim", "Rowlock", "floor", "reached");
         for (PerformanceGoal aim : ALL) {
@@ -75,7 +75,7 @@ record PerformanceGoal(BenchCase benchCase, String measure, boolean atMost, doub
         return Spread.of(runs, run -> run[column]).median() / (Double.isNaN(theirs) ? 1 : theirs);
     }
 
-    /** As it is shown: no run tells a third digit. */
+    /** Compares the rounded value, because the runs are not more precise than that. */
     private boolean isMetBy(double figure) {
         double shown = Double.parseDouble(Spread.number(figure));
         return atMost ? shown <= bound : shown >= bound;

@@ -7,15 +7,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Both sides as lines over something that grows, in SVG: both axes logarithmic, a median at each point and a bar from the least to the most. The colours can be
- * read on a light and on a dark page.
+ * Draws both sides as an SVG line chart with logarithmic axes. Each point shows the median, with a bar from the minimum
+ * to the maximum. The colours work on light and dark pages.
  */
 final class Plot {
     /**
-     * What was measured at one place.
+     * The results of both sides at one x value.
      *
-     * @param x where on the axis
-     * @param label to stand there
+     * @param label the label on the x axis
      */
     record Point(double x, String label, Spread left, Spread right) {}
 
@@ -41,7 +40,7 @@ final class Plot {
         this.points = points;
         this.leastX = points.get(0).x();
         this.mostX = points.get(points.size() - 1).x();
-        // A processor time may be below what the kernel counts.
+        // A CPU time may be below the kernel's resolution, and so be 0.
         double least =
                 values().mapToDouble(Spread::min).filter(y -> y > 0).min().orElse(1);
         this.leastY = tick(tickBelow(least));
@@ -55,11 +54,9 @@ final class Plot {
     }
 
     /**
-     * Draws it.
+     * Returns the SVG document.
      *
-     * @param xTitle what grows
-     * @param yTitle what is measured
-     * @param points from left to right, two at least
+     * @param points at least 2, from left to right
      */
     static String svg(String xTitle, String yTitle, List<Point> points) {
         Plot plot = new Plot(points);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What of the documentation comes from the runs that are kept beside it: no figure of these is copied by hand. */
+/** Generates the tables and plots of the benchmark docs from the stored runs. */
 public final class ResultsPage {
     private static final Path DOCS = ProjectLayout.root().resolve("docs");
     private static final Path PAGE = DOCS.resolve("benchmarks.md");
@@ -27,7 +27,7 @@ public final class ResultsPage {
 
     private ResultsPage() {}
 
-    /** Writes the page's parts and the plots anew. */
+    /** Regenerates the tables and the plots. */
     public static void write(FinishedRuns finished) {
         files(finished).forEach((file, content) -> {
             try {

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The middle and the ends of some measurements. */
+/** The median, minimum and maximum of a set of measurements. */
 public record Spread(double median, double min, double max) {
 
     public static <T> Spread of(Collection<T> samples, ToDoubleFunction<? super T> measure) {
@@ -17,7 +17,7 @@ public record Spread(double median, double min, double max) {
         return new Spread(median, sorted[0], Arrays.stream(sorted).max().orElseThrow());
     }
 
-    /** Nothing where nobody could be measured. */
+    /** Empty if there is no result. */
     @Override
     public String toString() {
         return Double.isNaN(median)

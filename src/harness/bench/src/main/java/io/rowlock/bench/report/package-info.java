@@ -1,4 +1,4 @@
-/** TODO */
+/** Stores results, and formats them as tables and plots. */
 @NullMarked
 package io.rowlock.bench.report;
 

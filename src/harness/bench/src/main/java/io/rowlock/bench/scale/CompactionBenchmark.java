@@ -42,7 +42,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** Writes a log of keyed records, compacts it once, and compares what is left with what was written, key for key. */
+/** Writes a log of keyed records, compacts it once, and verifies the result key by key. */
 public final class CompactionBenchmark {
     public static final String USAGE = """
             compact           writes a log straight to disk, compacts it, and compares it key for key
@@ -82,7 +82,7 @@ public final class CompactionBenchmark {
         try {
             new CompactionBenchmark(records, options.integer("--keys")).measure(root);
         } catch (InvalidRecordsException e) {
-            throw new IOException("the log holds what cannot be read", e);
+            throw new IOException("the log contains invalid records", e);
         } finally {
             ServerProcess.deleteTree(root);
         }
@@ -186,7 +186,7 @@ public final class CompactionBenchmark {
     private static void report(PartitionLog log, CompactionStats stats, long until, double took) {
         System.out.printf("compacted up to offset %,d in %.1f s: %s%n", until, took, describe(log.view()));
         System.out.printf(
-                "  %.0f MB/s of dirty log; %,.0f MB looked at for keys, %,.0f MB read, %,.0f MB written%n",
+                "  %.0f MB/s of dirty log; %,.0f MB scanned for keys, %,.0f MB read, %,.0f MB written%n",
                 stats.bytesMapped() / 1e6 / took,
                 stats.bytesMapped() / 1e6,
                 stats.bytesRead() / 1e6,
@@ -227,7 +227,7 @@ public final class CompactionBenchmark {
                 ByteBuf key = reader.key();
                 ByteBuf value = reader.value();
                 if (key == null || value == null || !value.equals(Unpooled.wrappedBuffer(value(reader.offset())))) {
-                    throw new IOException("another record than was written at offset " + reader.offset());
+                    throw new IOException("unexpected record at offset " + reader.offset());
                 }
                 found[(int) key.getLong(key.readerIndex())] = reader.offset();
             }

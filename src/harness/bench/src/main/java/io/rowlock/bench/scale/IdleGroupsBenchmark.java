@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/** What many groups cost that have nothing to do but to beat their hearts: memory, and processor time at rest. */
+/** Measures the memory and CPU time of many groups that only send heartbeats. */
 public final class IdleGroupsBenchmark {
     public static final String USAGE = """
-            groups            shows what groups cost that do nothing but beat their hearts, on Rowlock and on Apache Kafka
+            groups            measures the cost of groups that only send heartbeats, on Rowlock and on Apache Kafka
               --groups n      (default 1000)
-              --members n     of each group, each on a connection of its own (default 3)
-              --seconds n     for which processor time at rest is taken (default 30)
+              --members n     members of each group, each with its own connection (default 3)
+              --seconds n     duration of the idle CPU measurement (default 30)
             """;
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(3);
@@ -31,7 +31,7 @@ public final class IdleGroupsBenchmark {
         this.seconds = seconds;
     }
 
-    /** What one contender needed. Memory in bytes, processor time as a share of one processor. */
+    /** The results of one broker. Memory is in bytes, and CPU time is a share of one CPU. */
     private record Cost(
             double secondsToStable,
             Memory before,
@@ -50,41 +50,41 @@ public final class IdleGroupsBenchmark {
                 options.integer("--groups"), options.integer("--members"), options.number("--seconds"));
         Cost rowlock;
         Cost kafka;
-        try (BenchTarget contender = BenchTarget.rowlock("groups", Map.of())) {
-            rowlock = bench.cost(contender);
+        try (BenchTarget target = BenchTarget.rowlock("groups", Map.of())) {
+            rowlock = bench.cost(target);
         }
-        try (BenchTarget contender = BenchTarget.kafka("groups")) {
-            kafka = bench.cost(contender);
+        try (BenchTarget target = BenchTarget.kafka("groups")) {
+            kafka = bench.cost(target);
         }
         System.out.print(bench.table(rowlock, kafka));
     }
 
-    private Cost cost(BenchTarget contender) {
-        contender.createTopic("crowd", members);
-        contender.awaitCoordinator();
-        CpuUsage cpuBefore = CpuUsage.whileIdle(contender, seconds);
-        Memory before = memory(contender);
+    private Cost cost(BenchTarget target) {
+        target.createTopic("crowd", members);
+        target.awaitCoordinator();
+        CpuUsage cpuBefore = CpuUsage.whileIdle(target, seconds);
+        Memory before = memory(target);
         try (GroupCrowd crowd =
-                GroupCrowd.join(contender.server().clientPort(), "crowd", "crowd-", groups, members, HEARTBEAT)) {
+                GroupCrowd.join(target.server().clientPort(), "crowd", "crowd-", groups, members, HEARTBEAT)) {
             long begin = System.nanoTime();
             crowd.awaitStable(TIMEOUT);
             double stable = (System.nanoTime() - begin) / 1e9;
-            System.err.println(contender.name() + ": all stable after " + stable + " s");
-            CpuUsage cpu = CpuUsage.whileIdle(contender, seconds);
-            Memory after = memory(contender);
+            System.err.println(target.name() + ": all stable after " + stable + " s");
+            CpuUsage cpu = CpuUsage.whileIdle(target, seconds);
+            Memory after = memory(target);
             crowd.check();
             if (crowd.stableMembers() != groups * members) {
                 throw new IllegalStateException("only " + crowd.stableMembers() + " members are still stable");
             }
             Cost cost = new Cost(
                     stable, before, after, cpuBefore.broker(), cpu.broker(), cpuBefore.postgres(), cpu.postgres());
-            System.err.println(contender.name() + " " + cost);
+            System.err.println(target.name() + " " + cost);
             return cost;
         }
     }
 
-    private static Memory memory(BenchTarget contender) {
-        long pid = contender.server().pid();
+    private static Memory memory(BenchTarget target) {
+        long pid = target.server().pid();
         return new Memory(ProcessMemory.resident(pid), ProcessMemory.liveHeap(pid));
     }
 

@@ -9,12 +9,12 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import java.time.Duration;
 import java.util.Map;
 
-/** How large Rowlock's tables are after groups have committed without a pause for a given time. */
+/** Measures the size of Rowlock's tables after groups have committed continuously for a given time. */
 public final class OffsetTableBenchmark {
     public static final String USAGE = """
-            commit-table-size shows how large Rowlock's tables grow under commits without end
-              --seconds n     for how long (default 60)
-              --groups n      that commit, each for one partition (default 64)
+            commit-table-size measures how large Rowlock's tables grow under continuous commits
+              --seconds n     duration (default 60)
+              --groups n      number of groups, each committing one partition (default 64)
             """;
 
     private static final Duration PROGRESS = Duration.ofMinutes(1);

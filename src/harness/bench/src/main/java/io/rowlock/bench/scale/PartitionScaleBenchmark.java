@@ -18,19 +18,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What many partitions cost: to be created, written to, stopped, started, killed and started, and to be there. */
+/**
+ * Measures a node with many partitions: the time to create, write, stop, start and recover them, and their idle cost.
+ */
 public final class PartitionScaleBenchmark {
     public static final String USAGE = """
-            partitions        shows what many partitions of one node cost in time and memory
-              --count n       (default 20000), in topics of at most 1,000; half of them first, to see what each of the others takes
-              --open-files n  files of segments that may be open at once (default: the node's own)
-              --seconds n     for which processor time at rest is taken (default 30)
+            partitions        measures the time and memory that many partitions cost on one node
+              --count n       (default 20000), in topics of at most 1,000; created in two halves, to measure the cost of each partition
+              --open-files n  maximum number of open segment files (default: the node's own)
+              --seconds n     duration of the idle CPU measurement (default 30)
             """;
 
     /** 128 + 15: ended by SIGTERM, in order. */
     private static final int STOPPED = 143;
 
-    /** By then handles and indexes that nobody uses are given up: two rounds of half a minute. */
+    /** Long enough for two 30 s checks to release unused file handles and indexes. */
     private static final long IDLE_MILLIS = 75_000;
 
     private final int count;
@@ -50,9 +52,9 @@ public final class PartitionScaleBenchmark {
         Map<String, String> settings = options.number("--open-files") == Double.MAX_VALUE
                 ? Map.of()
                 : Map.of("rowlock.log.open-files", Integer.toString(options.integer("--open-files")));
-        try (BenchTarget contender = BenchTarget.rowlock("partitions", settings)) {
+        try (BenchTarget target = BenchTarget.rowlock("partitions", settings)) {
             PartitionScaleBenchmark bench = new PartitionScaleBenchmark(
-                    options.integer("--count"), options.number("--seconds"), (RowlockProcess) contender.server());
+                    options.integer("--count"), options.number("--seconds"), (RowlockProcess) target.server());
             bench.measure();
             System.out.print(bench.table());
         }
@@ -73,7 +75,7 @@ public final class PartitionScaleBenchmark {
         double heap = ProcessMemory.liveHeap(node.pid());
         row("live heap, MB", "%.1f", heap / 1e6);
         row("live heap for each of the second half, KiB", "%.2f", (heap - heapOfHalf) / (count - half) / 1_024);
-        row("open descriptors at rest", "%.0f", descriptors());
+        row("open descriptors when idle", "%.0f", descriptors());
         row("resident memory, MB", "%.0f", ProcessMemory.resident(node.pid()) / 1e6);
         time("stop with nothing new since the last checkpoint", () -> stopOrFail(node));
         time("start after that", node::start);
@@ -97,9 +99,9 @@ public final class PartitionScaleBenchmark {
         double broker = CpuTime.ofProcess(node.pid());
         double postgres = node.postmaster().map(CpuTime::ofTree).orElse(0.0);
         SideBySide.sleep((long) (seconds * 1_000));
-        row("CPU of the node at rest, %", "%.1f", (CpuTime.ofProcess(node.pid()) - broker) / seconds * 100);
+        row("CPU of the node when idle, %", "%.1f", (CpuTime.ofProcess(node.pid()) - broker) / seconds * 100);
         double postgresNow = node.postmaster().map(CpuTime::ofTree).orElse(0.0);
-        row("CPU of PostgreSQL at rest, %", "%.1f", (postgresNow - postgres) / seconds * 100);
+        row("CPU of PostgreSQL when idle, %", "%.1f", (postgresNow - postgres) / seconds * 100);
     }
 
     private static void stopOrFail(ServerProcess server) {

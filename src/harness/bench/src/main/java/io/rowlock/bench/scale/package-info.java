@@ -1,4 +1,4 @@
-/** TODO */
+/** Measures many partitions, many groups, large logs and long runs of commits. */
 @NullMarked
 package io.rowlock.bench.scale;
 

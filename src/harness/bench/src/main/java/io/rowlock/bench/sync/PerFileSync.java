@@ -11,7 +11,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** As Rowlock does: each file is synced for itself, one sync at a time, and what came meanwhile is covered by the next. */
+/**
+ * Rowlock's sync strategy: each file has one sync at a time, and the next sync covers the appends that arrived
+ * meanwhile.
+ */
 final class PerFileSync implements SyncStrategy {
 
     /** As many as a node has. */

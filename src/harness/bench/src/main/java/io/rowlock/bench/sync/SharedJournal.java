@@ -13,9 +13,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Every append goes to its file without a sync, and to one journal of two preallocated halves, which one thread syncs for all
- * that came. Before a half is written anew all files that it covers are synced, beside the appends: a start after a crash
- * would bring them up to date from the journal.
+ * A sync strategy with one journal for all files. Each append goes to its file without a sync, and to the journal,
+ * which one thread syncs in batches.
+ *
+ * <p>The journal has 2 preallocated halves. Before a half is reused, the files that it covers are synced in the
+ * background. Crash recovery would replay the journal.
  */
 final class SharedJournal implements SyncStrategy {
 

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What durable appends cost when each file is synced for itself, and when one journal is synced for all. */
+/** Compares the cost of durable appends with a sync for each file, and with one shared journal. */
 public final class SyncBenchmark {
     public static final String USAGE = """
             sync compares syncing each file with syncing one journal for all, on the disk of the working directory
@@ -66,7 +66,7 @@ public final class SyncBenchmark {
                 cpu = cpuSeconds();
                 load.run(strategy, seconds);
             }
-            // With what a journal has still to bring to the files: otherwise it would be measured on credit.
+            // Includes the journal's final sync of the files, which is part of its cost.
             double took = (System.nanoTime() - begin) / 1e9;
             cpu = cpuSeconds() - cpu;
             double gigabytes = load.appends() * (double) size / 1e9;
@@ -121,7 +121,7 @@ public final class SyncBenchmark {
         }
     }
 
-    /** One thread that appends to files by chance, and so many appends that wait to be durable. */
+    /** Appends to random files from one thread, with a limit on the appends that wait for a sync. */
     private static final class Load {
         private final ByteBuffer record;
         private final int files;

@@ -13,7 +13,7 @@ interface SyncStrategy extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /** What an append met that failed, after the fact. */
+    /** Exits the process after an asynchronous append has failed. */
     static void fatal(Throwable failure) {
         failure.printStackTrace();
         Runtime.getRuntime().halt(1);

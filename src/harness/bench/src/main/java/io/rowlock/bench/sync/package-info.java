@@ -1,4 +1,4 @@
-/** TODO */
+/** Compares strategies for syncing many files. */
 @NullMarked
 package io.rowlock.bench.sync;
 

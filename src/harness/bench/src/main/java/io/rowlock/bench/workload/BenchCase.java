@@ -4,25 +4,24 @@ import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.FsyncMode;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.UsageException;
-import io.rowlock.bench.floor.BareBroker;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What is measured on both sides.
+ * One case of the side-by-side comparison.
  *
- * @param name for the command line
- * @param nodes of each contender; with several, partitions have three replicas of which two must have a record
- * @param fsync when they acknowledge
- * @param workload of one run
- * @param floor whether a {@link BareBroker} takes its turns as well
+ * @param name the name on the command line
+ * @param nodes the brokers on each side. With several, partitions have 3 replicas and {@code min.insync.replicas=2}
+ * @param fsync which sides sync before they acknowledge
+ * @param workload the workload of one run
+ * @param floor whether a {@code BareBroker} is measured too
  */
 public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload workload, boolean floor) {
     private static final int KIB = 1_024;
 
-    /** In the order of the table. Another case is another line. */
+    /** All cases, in the order of the results table. */
     public static final List<BenchCase> ALL = List.of(
             produce("produce-1k", KIB, 1, 1_000_000, FsyncMode.NEITHER).withFloor(),
             produce("synced-against-unsynced", KIB, 1, 1_000_000, FsyncMode.ROWLOCK)
@@ -126,14 +125,13 @@ public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload w
         return floor || workload instanceof CommitWorkload;
     }
 
-    /** What its profile is kept as. */
+    /** Returns the series name under which the profile is stored. */
     public String profileSeries() {
         return name + " profile";
     }
 
-    /** For the reader. */
+    /** Returns the title for tables. */
     public String title() {
-        return workload.title() + (nodes == 1 ? "" : ", replication factor 3 on three nodes, two in sync") + ", "
-                + fsync;
+        return workload.title() + (nodes == 1 ? "" : ", replication factor 3 on 3 nodes, min ISR 2") + ", " + fsync;
     }
 }

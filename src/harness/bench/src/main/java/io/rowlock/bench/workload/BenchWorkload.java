@@ -4,16 +4,16 @@ import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.LaunchMode;
 import java.util.List;
 
-/** What one run does with a contender, and what is measured of it. */
+/** The load that one run puts on a broker, and the measures that it takes. */
 public interface BenchWorkload {
     String CPU_PER_GB = "broker CPU, s per GB";
     String MB_PER_SECOND = "throughput, MB/s";
     String POSTGRES_CPU_PER_GB = "PostgreSQL CPU, s per GB";
 
-    /** What is measured of most work that moves records. */
+    /** The measures of most workloads that move records. */
     List<String> THROUGHPUT = List.of(CPU_PER_GB, MB_PER_SECOND, POSTGRES_CPU_PER_GB);
 
-    /** For the reader. */
+    /** Returns the title for tables. */
     String title();
 
     /** Partitions of the topic that each run gets. */
@@ -21,36 +21,36 @@ public interface BenchWorkload {
         return 1;
     }
 
-    /** The names of what a run measures, in its order. */
+    /** Returns the names of the measures, in the order of {@link #run}'s result. */
     List<String> measures();
 
-    /** What a run needs in its topic beforehand; not measured. */
-    default void prepare(BenchTarget contender, String topic, double scale) {}
+    /** Prepares the topic before a run. Not measured. */
+    default void prepare(BenchTarget target, String topic, double scale) {}
 
     /**
-     * One run.
+     * Does one run, and returns its measures.
      *
-     * @param topic a new one
-     * @param scale of the amount of work
+     * @param topic a new topic
+     * @param scale the factor for the amount of work
      */
-    double[] run(BenchTarget contender, String topic, double scale);
+    double[] run(BenchTarget target, String topic, double scale);
 
     /** How the brokers are started. */
     default LaunchMode launch() {
         return LaunchMode.SAME_HEAP;
     }
 
-    /** What the brokers' JVMs get beside the usual. */
+    /** Returns additional options for the brokers' JVMs. */
     default List<String> jvmOptions() {
         return List.of();
     }
 
-    /** Whether it measures what other work would have left behind in a broker. */
+    /** Whether earlier workloads on the same brokers would distort the result. */
     default boolean needsFreshBrokers() {
         return false;
     }
 
-    /** As much of it as asked for, but enough to measure anything. */
+    /** Scales a record count, but not below 1,000 or the unscaled count. */
     static int scaled(int records, double scale) {
         return (int) Math.max(Math.min(records, 1_000), records * scale);
     }

@@ -7,9 +7,9 @@ import io.rowlock.bench.measure.PageCache;
 import java.util.List;
 
 /**
- * A stock consumer that reads a topic of one partition from its beginning.
+ * Reads a topic with one partition from the beginning, with Kafka's consumer.
  *
- * @param cold whether the records are on the disk alone, and no longer in the page cache
+ * @param cold whether the records are dropped from the page cache first
  */
 record CatchUpWorkload(int recordBytes, int records, boolean cold) implements BenchWorkload {
 
@@ -24,20 +24,20 @@ record CatchUpWorkload(int recordBytes, int records, boolean cold) implements Be
     }
 
     @Override
-    public void prepare(BenchTarget contender, String topic, double scale) {
-        LoadGenerator.produce(contender, topic, recordBytes, BenchWorkload.scaled(records, scale), "none");
+    public void prepare(BenchTarget target, String topic, double scale) {
+        LoadGenerator.produce(target, topic, recordBytes, BenchWorkload.scaled(records, scale), "none");
         if (cold) {
-            contender.servers().forEach(server -> PageCache.drop(server.partitionDirectory(topic, 0)));
+            target.servers().forEach(server -> PageCache.drop(server.partitionDirectory(topic, 0)));
         }
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
+    public double[] run(BenchTarget target, String topic, double scale) {
         int count = BenchWorkload.scaled(records, scale);
-        CpuUsage before = CpuUsage.current(contender);
-        double seconds = LoadGenerator.consume(contender, topic, count);
+        CpuUsage before = CpuUsage.current(target);
+        double seconds = LoadGenerator.consume(target, topic, count);
         double gigabytes = BenchWorkload.gigabytes(count, recordBytes);
-        CpuUsage cpu = CpuUsage.spent(contender, before, gigabytes);
+        CpuUsage cpu = CpuUsage.spent(target, before, gigabytes);
         return new double[] {cpu.broker(), gigabytes * 1_000 / seconds, cpu.postgres()};
     }
 }

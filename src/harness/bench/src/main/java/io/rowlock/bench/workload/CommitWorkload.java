@@ -8,10 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Stock consumers that commit synchronously, each for a group of its own. A lone one is also held against what its broker's PostgreSQL gives
- * a client that does nothing else, right afterwards.
+ * Commits synchronously with Kafka's consumers, each in its own group. A single consumer is also compared with a plain
+ * JDBC loop on the same PostgreSQL, right afterwards.
  *
- * @param commits of each consumer
+ * @param commits the number of commits of each consumer
  */
 public record CommitWorkload(int consumers, int commits) implements BenchWorkload {
     public static final String PER_SECOND = "commits per second";
@@ -36,13 +36,12 @@ public record CommitWorkload(int consumers, int commits) implements BenchWorkloa
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
+    public double[] run(BenchTarget target, String topic, double scale) {
         int each = BenchWorkload.scaled(commits, scale);
-        CpuUsage before = CpuUsage.current(contender);
-        double perSecond = LoadGenerator.commit(contender, topic, consumers, each);
-        CpuUsage cpu = CpuUsage.spent(contender, before, consumers * (double) each / 1e6);
-        double share = contender
-                .postgres()
+        CpuUsage before = CpuUsage.current(target);
+        double perSecond = LoadGenerator.commit(target, topic, consumers, each);
+        CpuUsage cpu = CpuUsage.spent(target, before, consumers * (double) each / 1e6);
+        double share = target.postgres()
                 .filter(any -> consumers == 1)
                 .map(postgres -> perSecond / BareCommits.perSecond(postgres, each))
                 .orElse(Double.NaN);

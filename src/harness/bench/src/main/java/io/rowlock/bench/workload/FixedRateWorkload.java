@@ -7,12 +7,12 @@ import io.rowlock.bench.measure.CpuUsage;
 import java.util.List;
 
 /**
- * Records of 1 KiB at a fixed rate, as {@link OpenLoop} sends them, read by all consumers as they come.
+ * Produces records of 1 KiB at a fixed rate with {@link OpenLoop}, while all consumers read the tail of the log.
  *
  * @param rate records per second
  */
 public record FixedRateWorkload(int rate, int consumers) implements BenchWorkload {
-    /** By which the clients warm up, and which are not counted. */
+    /** The clients' warm-up, which is not counted. */
     private static final int FIRST_SECONDS = 5;
 
     private static final int SECONDS = 30;
@@ -37,13 +37,13 @@ public record FixedRateWorkload(int rate, int consumers) implements BenchWorkloa
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
+    public double[] run(BenchTarget target, String topic, double scale) {
         int first = rate * FIRST_SECONDS;
         int count = first + BenchWorkload.scaled(rate * SECONDS, scale);
-        CpuUsage before = CpuUsage.current(contender);
-        double[] ms = LoadGenerator.openLoop(contender, topic, rate, first, count, consumers);
+        CpuUsage before = CpuUsage.current(target);
+        double[] ms = LoadGenerator.openLoop(target, topic, rate, first, count, consumers);
         CpuUsage cpu = CpuUsage.spent(
-                contender, before, BenchWorkload.gigabytes((double) count * consumers, OpenLoop.RECORD_BYTES));
+                target, before, BenchWorkload.gigabytes((double) count * consumers, OpenLoop.RECORD_BYTES));
         return new double[] {cpu.broker(), ms[0], ms[1], ms[2], ms[3], ms[4], ms[5], cpu.postgres()};
     }
 }

@@ -6,7 +6,7 @@ import io.rowlock.bench.measure.CpuUsage;
 import io.rowlock.bench.measure.ProcessMemory;
 import java.util.List;
 
-/** A broker that nobody asks anything. */
+/** Measures a broker that receives no requests. */
 public record IdleWorkload(LaunchMode launch) implements BenchWorkload {
     public static final String CPU = "broker CPU, %";
     public static final String MEMORY = "resident memory, MB";
@@ -15,7 +15,7 @@ public record IdleWorkload(LaunchMode launch) implements BenchWorkload {
 
     @Override
     public String title() {
-        return "at rest, "
+        return "idle, "
                 + (launch == LaunchMode.GROWING_HEAP
                         ? "Rowlock's heap as large as it needs"
                         : "both with the whole heap");
@@ -32,9 +32,9 @@ public record IdleWorkload(LaunchMode launch) implements BenchWorkload {
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
-        CpuUsage cpu = CpuUsage.whileIdle(contender, SECONDS * scale);
-        double resident = ProcessMemory.resident(contender.server().pid()) / 1e6;
+    public double[] run(BenchTarget target, String topic, double scale) {
+        CpuUsage cpu = CpuUsage.whileIdle(target, SECONDS * scale);
+        double resident = ProcessMemory.resident(target.server().pid()) / 1e6;
         return new double[] {cpu.broker() * 100, resident, cpu.postgres() * 100};
     }
 }

@@ -10,40 +10,40 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a broker needs in memory for each of many things that it holds: its heap after a collection, and what it has outside of that.
+ * Measures a broker's memory for each partition or connection: the live heap, and the memory outside the heap.
  *
- * @param thing for the reader
+ * @param thing the name of the resource, for the title
  */
 record MemoryWorkload(String thing, int count, Holder holder) implements BenchWorkload {
 
-    /** Lets them go. */
+    /** Releases the resources. */
     interface Held extends AutoCloseable {
         @Override
         void close() throws IOException;
     }
 
-    /** Makes a broker hold them. */
+    /** Creates the resources on a broker. */
     @FunctionalInterface
     interface Holder {
-        Held hold(BenchTarget contender, String topic, int count);
+        Held hold(BenchTarget target, String topic, int count);
     }
 
-    /** Each has one record, just written. */
-    static Held partitions(BenchTarget contender, String topic, int count) {
+    /** Creates partitions, and writes one record to each. */
+    static Held partitions(BenchTarget target, String topic, int count) {
         String many = topic + "-many";
-        contender.createTopic(many, count);
-        contender.writeToEach(many, count);
-        return () -> contender.deleteTopic(many);
+        target.createTopic(many, count);
+        target.writeToEach(many, count);
+        return () -> target.deleteTopic(many);
     }
 
-    /** Each has asked for metadata once. */
-    static Held connections(BenchTarget contender, String topic, int count) {
+    /** Opens connections, and sends one Metadata request on each. */
+    static Held connections(BenchTarget target, String topic, int count) {
         List<Socket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
                 Socket socket = new Socket();
                 sockets.add(socket);
-                MetadataProbe.fetchMetadata(socket, contender.server().clientPort());
+                MetadataProbe.fetchMetadata(socket, target.server().clientPort());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("refused after " + sockets.size() + " connections", e);
@@ -65,7 +65,7 @@ record MemoryWorkload(String thing, int count, Holder holder) implements BenchWo
         return List.of("heap for each, kB", "outside of the heap for each, kB");
     }
 
-    /** With the whole heap resident from the start, what is resident beyond it is outside of it. */
+    /** Makes the whole heap resident from the start, so that any growth of resident memory is outside the heap. */
     @Override
     public List<String> jvmOptions() {
         return List.of("-XX:+AlwaysPreTouch");
@@ -77,18 +77,18 @@ record MemoryWorkload(String thing, int count, Holder holder) implements BenchWo
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
-        long pid = contender.server().pid();
+    public double[] run(BenchTarget target, String topic, double scale) {
+        long pid = target.server().pid();
         int things = BenchWorkload.scaled(count, scale);
         double heap = ProcessMemory.liveHeap(pid);
         double resident = ProcessMemory.resident(pid);
-        try (Held held = holder.hold(contender, topic, things)) {
+        try (Held held = holder.hold(target, topic, things)) {
             return new double[] {
                 (ProcessMemory.liveHeap(pid) - heap) / things / 1e3,
                 (ProcessMemory.resident(pid) - resident) / things / 1e3
             };
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot let go of " + title(), e);
+            throw new UncheckedIOException("cannot release the resources of " + title(), e);
         }
     }
 }

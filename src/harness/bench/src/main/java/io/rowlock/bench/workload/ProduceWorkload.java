@@ -5,7 +5,7 @@ import io.rowlock.bench.client.LoadGenerator;
 import io.rowlock.bench.measure.CpuUsage;
 import java.util.List;
 
-/** A stock producer that writes as fast as it can: Kafka's own tool, with acks=all. */
+/** Produces as fast as possible with Kafka's {@code ProducerPerformance} and {@code acks=all}. */
 public record ProduceWorkload(int recordBytes, int partitions, int records, String compression)
         implements BenchWorkload {
 
@@ -21,11 +21,11 @@ public record ProduceWorkload(int recordBytes, int partitions, int records, Stri
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
+    public double[] run(BenchTarget target, String topic, double scale) {
         int count = BenchWorkload.scaled(records, scale);
-        CpuUsage before = CpuUsage.current(contender);
-        LoadGenerator.Measured client = LoadGenerator.produce(contender, topic, recordBytes, count, compression);
-        CpuUsage cpu = CpuUsage.spent(contender, before, BenchWorkload.gigabytes(count, recordBytes));
+        CpuUsage before = CpuUsage.current(target);
+        LoadGenerator.Measured client = LoadGenerator.produce(target, topic, recordBytes, count, compression);
+        CpuUsage cpu = CpuUsage.spent(target, before, BenchWorkload.gigabytes(count, recordBytes));
         return new double[] {cpu.broker(), client.megabytesPerSecond(), client.p99Ms(), cpu.postgres()};
     }
 }

@@ -8,12 +8,13 @@ import io.rowlock.systemtest.process.ServerProcess;
 import java.util.List;
 
 /**
- * A broker with a record in each of its partitions, ended in order: from its next launch until a Metadata request gets a leader for each.
+ * Measures a restart after a controlled shutdown, until a Metadata response has a leader for every partition.
  *
- * @param partitionCount partitions that stay for all runs: Apache Kafka starts slower for each that it ever had, so that new ones would be unfair
+ * @param partitionCount the number of partitions, each with records. All runs share them, because Apache Kafka starts
+ *     more slowly with every partition that it ever had
  */
 public record StartupWorkload(int partitionCount) implements BenchWorkload {
-    public static final String SECONDS = "first answer after, s";
+    public static final String SECONDS = "time to first response, s";
 
     private static final String TOPIC = "kept";
 
@@ -33,26 +34,26 @@ public record StartupWorkload(int partitionCount) implements BenchWorkload {
     }
 
     @Override
-    public void prepare(BenchTarget contender, String topic, double scale) {
-        if (MetadataProbe.partitionsWithLeader(contender.server().clientPort()) < partitionCount) {
-            contender.createTopic(TOPIC, partitionCount);
+    public void prepare(BenchTarget target, String topic, double scale) {
+        if (MetadataProbe.partitionsWithLeader(target.server().clientPort()) < partitionCount) {
+            target.createTopic(TOPIC, partitionCount);
         }
-        contender.writeToEach(TOPIC, partitionCount);
+        target.writeToEach(TOPIC, partitionCount);
     }
 
     @Override
-    public double[] run(BenchTarget contender, String topic, double scale) {
-        ServerProcess server = contender.server();
+    public double[] run(BenchTarget target, String topic, double scale) {
+        ServerProcess server = target.server();
         long partitions = MetadataProbe.partitionsWithLeader(server.clientPort());
         server.stop();
         long begin = System.nanoTime();
         server.launch();
         while (MetadataProbe.partitionsWithLeader(server.clientPort()) < partitions) {
             if (!server.isAlive()) {
-                throw new IllegalStateException("ended instead of serving\n" + server.output());
+                throw new IllegalStateException("the broker exited during its start\n" + server.output());
             }
             SideBySide.sleep(2);
         }
-        return new double[] {(System.nanoTime() - begin) / 1e9, contender.brokerCpuSeconds()};
+        return new double[] {(System.nanoTime() - begin) / 1e9, target.brokerCpuSeconds()};
     }
 }

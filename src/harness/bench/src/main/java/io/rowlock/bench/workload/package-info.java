@@ -1,4 +1,4 @@
-/** TODO */
+/** Defines the cases and workloads of the side-by-side comparison. */
 @NullMarked
 package io.rowlock.bench.workload;
 

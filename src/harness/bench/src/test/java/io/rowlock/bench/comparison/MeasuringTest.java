@@ -52,7 +52,7 @@ class MeasuringTest {
     }
 
     @Test
-    void casesShareBrokersUnlessTheyNeedOthers() {
+    void casesWithTheSameSetupShareBrokers() {
         List<BenchCase> cases = ComparisonOptions.parse(
                         "--cases", "produce-1k,latency,idle,produce-1k-20000,tail-1,replicate-1k")
                 .cases();
@@ -94,7 +94,7 @@ class MeasuringTest {
     }
 
     @Test
-    void theBareLoopKeepsAStockConsumersCommitsInPostgres() throws SQLException {
+    void bareBrokerStoresCommitsInPostgres() throws SQLException {
         try (BenchTarget bare = BenchTarget.bare(BenchCase.named("commit-1"))) {
             bare.createTopic("floor", 1);
             assertThat(LoadGenerator.commit(bare, "floor", 1, 20)).isPositive();
@@ -109,7 +109,7 @@ class MeasuringTest {
     }
 
     @Test
-    void aSampleCountsOnceAndForWhatItWasDoneFor() {
+    void sampleCountsForItsFirstMatchingCategory() {
         String socket = "sun/nio/ch/SocketChannelImpl.write";
         assertThat(CpuCategory.samples(List.of(
                         "java/lang/Thread.run;org/postgresql/core/PGStream.flush;" + socket + " 2",
@@ -121,13 +121,13 @@ class MeasuringTest {
     }
 
     @Test
-    void casesHaveNamesOfTheirOwn() {
+    void caseNamesAreUnique() {
         assertThat(BenchCase.ALL).extracting(BenchCase::name).doesNotHaveDuplicates();
         assertThat(BenchCase.ALL).extracting(BenchCase::title).doesNotHaveDuplicates();
     }
 
     @Test
-    void theToolsLastLineCountsAndNotItsProgress() {
+    void parsesTheSummaryLineInsteadOfProgressLines() {
         String output = """
                 62465 records sent, 12493.0 records/sec (12.20 MB/sec), 1789.7 ms avg latency, 2000.0 ms max latency.
                 100000 records sent, 50000.0 records/sec (48.83 MB/sec), 400.12 ms avg latency, 700.00 ms max latency, 390 ms 50th, 600 ms 95th, 650 ms 99th, 690 ms 99.9th.
@@ -140,7 +140,7 @@ class MeasuringTest {
     }
 
     @Test
-    void processorTimeGrowsWithWork() {
+    void cpuTimeGrowsWithWork() {
         double before = CpuTime.ofProcess(ProcessHandle.current().pid());
         long sum = 0;
         while (CpuTime.ofProcess(ProcessHandle.current().pid()) < before + 0.05) {
@@ -151,7 +151,7 @@ class MeasuringTest {
     }
 
     @Test
-    void theCommandLineIsReadOrRefused() {
+    void parsesOrRejectsTheCommandLine() {
         ComparisonOptions options = ComparisonOptions.parse(
                 "--cases", "consume-1k,produce-1k", "--pairs", "7", "--scale", "0.5", "--self-check");
         assertThat(options.cases()).extracting(BenchCase::name).containsExactly("consume-1k", "produce-1k");
@@ -166,7 +166,7 @@ class MeasuringTest {
     }
 
     @Test
-    void numbersAreReadOrRefused() {
+    void parsesOrRejectsNumbers() {
         Map<String, Double> defaults = Map.of("--pairs", 5.0, "--scale", 1.0);
         NumberOptions options = NumberOptions.parse(defaults, "--scale", "0.25");
         assertThat(options.number("--scale")).isEqualTo(0.25);
@@ -179,7 +179,7 @@ class MeasuringTest {
     }
 
     @Test
-    void tablesThatNobodyUpdatedAreLeftOut() {
+    void omitsTablesWithoutUpdates() {
         Map<String, TableUse> tables =
                 new TreeMap<>(Map.of("busy", new TableUse(40_960, 1_000, 995), "quiet", new TableUse(8_192, 0, 0)));
         assertThat(OffsetTableBenchmark.table(tables)).endsWith("| --- |\n| busy | 40 | 1000 | 99.5 % |\n");

@@ -16,7 +16,7 @@ class HotPathBenchmarkTest {
     private final HotPathBenchmark.Request request = new HotPathBenchmark.Request();
 
     @Test
-    void eachPieceOfARequestDoesItsWork() {
+    void requestBenchmarksDoTheirWork() {
         assertThat(pieces.frame(request)).isEqualTo(1);
         assertThat(pieces.frame(request)).isEqualTo(2);
         assertThat(pieces.decode(request).topicData()).hasSize(1);
@@ -24,7 +24,7 @@ class HotPathBenchmarkTest {
     }
 
     @Test
-    void eachPieceOfALogDoesItsWork() throws IOException {
+    void logBenchmarksDoTheirWork() throws IOException {
         HotPathBenchmark.Log log = new HotPathBenchmark.Log();
         try {
             log.startOver();
@@ -44,7 +44,7 @@ class HotPathBenchmarkTest {
     }
 
     @Test
-    void theTableHasTimeAndAllocationOfEachPiece(@TempDir Path directory) throws IOException {
+    void tableShowsTimeAndAllocation(@TempDir Path directory) throws IOException {
         Path csv = directory.resolve("pieces.csv");
         assertThat(HotPathTable.of(csv)).isEmpty();
         Files.write(

@@ -14,7 +14,7 @@ class FinishedRunsTest {
     Path directory;
 
     @Test
-    void whatWasFinishedIsThereAfterAnInterruption() throws IOException {
+    void finishedRunsSurviveAnInterruption() throws IOException {
         Path file = directory.resolve("new/runs.tsv");
         FinishedRuns first = FinishedRuns.in(file);
         first.add("kill", 312.5, 80);
@@ -33,7 +33,7 @@ class FinishedRunsTest {
     }
 
     @Test
-    void whatIsForgottenIsOneSeriesAtOneScale() throws IOException {
+    void removesOnlyOneSeriesAtOneScale() throws IOException {
         Path file = directory.resolve("runs.tsv");
         FinishedRuns runs = FinishedRuns.in(file);
         runs.add("idle", 0.3, 1);
@@ -48,7 +48,7 @@ class FinishedRunsTest {
     }
 
     @Test
-    void aDistributionHasItsEndsAndWhatMostDoNotExceed() {
+    void distributionHasMinMedianP90AndMax() {
         FinishedRuns runs = FinishedRuns.inMemory();
         for (int run = 10; run > 0; run--) {
             runs.add("kill", run * 100, 1);

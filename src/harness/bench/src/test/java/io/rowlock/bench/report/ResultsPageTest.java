@@ -11,10 +11,10 @@ class ResultsPageTest {
     private static final BenchCase FIRST = BenchCase.ALL.get(0);
 
     @Test
-    void thePageAndItsPlotsShowTheRunsThatAreKept() throws IOException {
+    void docsMatchTheStoredRuns() throws IOException {
         ResultsPage.files(FinishedRuns.in(ResultsPage.RUNS))
                 .forEach((file, content) -> assertThat(file)
-                        .as("write it anew with 'rowlock-bench.jar --docs --pairs 0'")
+                        .as("regenerate it with 'rowlock-bench.jar --docs --pairs 0'")
                         .hasContent(content));
     }
 
@@ -39,7 +39,7 @@ class ResultsPageTest {
     }
 
     @Test
-    void anAimIsReachedOrNotOrBeyondTheFloor() {
+    void goalIsMetMissedOrBeyondTheFloor() {
         FinishedRuns finished = FinishedRuns.inMemory();
         finished.add(Side.LEFT.of("produce-1k"), PairedRuns.withScale(1, 4, 130));
         finished.add(Side.RIGHT.of("produce-1k"), PairedRuns.withScale(1, 10, 100));
@@ -68,7 +68,7 @@ class ResultsPageTest {
     }
 
     @Test
-    void aCurveHasThePlacesOfItsCasesInOrder() {
+    void curvePointsAreSortedAndDistinct() {
         FinishedRuns finished = FinishedRuns.inMemory();
         for (BenchCase each : BenchCase.ALL) {
             finished.add(Side.LEFT.of(each.name()), PairedRuns.withScale(1, 2));

@@ -5,8 +5,6 @@ import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Dire
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.connector.RowlockIncomingConfiguration;
-import io.rowlock.connector.RowlockOutgoingConfiguration;
 import io.rowlock.testkit.LoggedWarnings;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
@@ -60,8 +58,8 @@ class InheritedAttributesTest {
                 AttributeCheck.check("c", direction, AttributeSources.collect("c", channel, root, beans), root));
     }
 
-    private RowlockIncomingConfiguration incoming() {
-        return new RowlockIncomingConfiguration(resolve(INCOMING).config());
+    private ConnectorAttributesIncomingConfiguration incoming() {
+        return new ConnectorAttributesIncomingConfiguration(resolve(INCOMING).config());
     }
 
     @Test
@@ -94,7 +92,7 @@ class InheritedAttributesTest {
         environment.put("KAFKA_COMMIT_STRATEGY", "latest");
         environment.put("_PROD_KAFKA_MAX_POLL_RECORDS", "7");
         environment.put("MP_MESSAGING_INCOMING_C_FAILURE_STRATEGY", "ignore");
-        RowlockIncomingConfiguration config = incoming();
+        ConnectorAttributesIncomingConfiguration config = incoming();
         assertThat(config.getAutoOffsetReset()).isEqualTo("earliest");
         assertThat(config.getCommitStrategy()).contains("latest");
         assertThat(config.getMaxPollRecords()).isEqualTo(7);
@@ -121,7 +119,9 @@ class InheritedAttributesTest {
         assertThat(incoming().getGroupId()).contains("g");
         file.remove("kafka.partitioner.class");
         file.put("kafka.group.protocol", "consumer");
-        assertThat(new RowlockOutgoingConfiguration(resolve(OUTGOING).config()).getAcks())
+        assertThat(new ConnectorAttributesOutgoingConfiguration(
+                                resolve(OUTGOING).config())
+                        .getAcks())
                 .isEqualTo("1");
         assertThat(log.messages()).isEmpty();
     }
@@ -172,7 +172,9 @@ class InheritedAttributesTest {
     void anUnsupportedValueWithASafeDefaultWarns() {
         file.put("kafka.acks", "0");
         file.put("kafka.partition.assignment.strategy", "org.apache.kafka.clients.consumer.RoundRobinAssignor");
-        assertThat(new RowlockOutgoingConfiguration(resolve(OUTGOING).config()).getAcks())
+        assertThat(new ConnectorAttributesOutgoingConfiguration(
+                                resolve(OUTGOING).config())
+                        .getAcks())
                 .isEqualTo("all");
         assertThat(incoming().getPartitionAssignmentStrategy()).isEqualTo("CooperativeStickyAssignor");
         assertThat(log.messages()).hasSize(2);

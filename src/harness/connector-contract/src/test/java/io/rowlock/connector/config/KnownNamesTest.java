@@ -2,7 +2,6 @@ package io.rowlock.connector.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.connector.Rowlock;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.kafka.KafkaConnector;
 import java.util.Arrays;
@@ -22,7 +21,7 @@ class KnownNamesTest {
 
     private static Map<String, ConnectorAttribute> ours() {
         Map<String, ConnectorAttribute> ours = new HashMap<>();
-        Arrays.stream(Rowlock.class.getAnnotationsByType(ConnectorAttribute.class))
+        Arrays.stream(ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class))
                 .forEach(each -> ours.put(each.name(), each));
         return ours;
     }

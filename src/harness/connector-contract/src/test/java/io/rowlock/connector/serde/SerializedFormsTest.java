@@ -66,7 +66,7 @@ class SerializedFormsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    void othersAreRefused(Serializer<Object> kafkas, Object value) {
+    void otherTypesAreRejected(Serializer<Object> kafkas, Object value) {
         Encoder encoder = Encoder.of(kafkas.getClass().getName(), false, Map.of(), new SerdeWorker("test"));
         assertThatThrownBy(() -> encoder.encode("topic", new ArrayList<>(), new Object()))
                 .isInstanceOf(SerializationException.class)

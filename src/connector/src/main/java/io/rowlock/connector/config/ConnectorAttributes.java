@@ -1,4 +1,4 @@
-package io.rowlock.connector;
+package io.rowlock.connector.config;
 
 import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.INCOMING;
 import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.INCOMING_AND_OUTGOING;
@@ -8,51 +8,52 @@ import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
 /**
- * The attributes of channels. From these come, at build time, the classes that read them, and the tables in
- * {@code docs/reference/connector-attributes.md}.
+ * Declares the channel attributes. The build generates the configuration classes from them, and a test generates the
+ * tables in {@code docs/reference/connector-attributes.md}.
  */
-@Connector(Rowlock.NAME)
+@Connector(ConnectorAttributes.NAME)
 @ConnectorAttribute(
         name = "bootstrap.servers",
         type = "string",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "localhost:9092",
         alias = "kafka.bootstrap.servers",
-        description = "Brokers to ask first, as `host:port` or `PLAINTEXT://host:port`, separated by commas")
+        description = "The brokers for the initial connection, as a comma-separated list of `host:port` or "
+                + "`PLAINTEXT://host:port`")
 @ConnectorAttribute(
         name = "topic",
         type = "string",
         direction = INCOMING_AND_OUTGOING,
-        description = "The topic that is read or written; unset, the channel's name")
+        description = "The topic to read or write. Defaults to the channel's name")
 @ConnectorAttribute(
         name = "kafka-configuration",
         type = "string",
         direction = INCOMING_AND_OUTGOING,
-        description = "The `@Identifier` of a `Map<String, Object>` bean with defaults for the channel; unset, the"
-                + " channel's name")
+        description = "The `@Identifier` of a `Map<String, Object>` bean with default attributes for the channel. "
+                + "Defaults to the channel's name")
 @ConnectorAttribute(
         name = "client.id",
         type = "string",
         direction = INCOMING_AND_OUTGOING,
-        description = "What brokers call the client in their logs; unset, the channel's name")
+        description = "The client id that is sent to brokers. Defaults to the channel's name")
 @ConnectorAttribute(
         name = "client-id-prefix",
         type = "string",
         direction = INCOMING_AND_OUTGOING,
-        description = "Goes before the client id")
+        description = "A prefix for the client id")
 @ConnectorAttribute(
         name = "request.timeout.ms",
         type = "int",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "30000",
-        description = "How long a broker may take to answer")
+        description = "How long to wait for a broker's response")
 @ConnectorAttribute(
         name = "metadata.max.age.ms",
         type = "int",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "300000",
-        description = "How old the client's knowledge of topics may get; new topics that match a pattern are found "
-                + "within this time")
+        description =
+                "How often topic metadata is refreshed. New topics that match a pattern are found within this time")
 @ConnectorAttribute(
         name = "in-process",
         type = "boolean",
@@ -64,59 +65,60 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "boolean",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "true",
-        description = "Whether the channel is in health reports")
+        description = "Whether the channel is included in health checks")
 @ConnectorAttribute(
         name = "health-readiness-enabled",
         type = "boolean",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "true",
-        description = "Whether the channel is in reports of readiness")
+        description = "Whether the channel is included in the readiness check")
 @ConnectorAttribute(
         name = "tracing-enabled",
         type = "boolean",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "true",
-        description =
-                "Whether records get spans of OpenTelemetry, where the application has it, and traces go on in their headers")
+        description = "Whether to create OpenTelemetry spans for records and propagate traces in their headers, if the "
+                + "application has OpenTelemetry")
 @ConnectorAttribute(
         name = "cloud-events",
         type = "boolean",
         direction = INCOMING_AND_OUTGOING,
         defaultValue = "true",
-        description =
-                "Whether messages with `OutgoingCloudEventMetadata` are written as Cloud Events, and such records come with `IncomingCloudEventMetadata`")
+        description = "Whether to write messages with `OutgoingCloudEventMetadata` as Cloud Events, and to add "
+                + "`IncomingCloudEventMetadata` to consumed events")
 @ConnectorAttribute(
         name = "key.serializer",
         type = "string",
         direction = OUTGOING,
-        description = "How keys are written: a serializer of Kafka's by its name, or a class. Unset, as the type of "
-                + "each key has it")
+        description = "The serializer class for keys, which may be one of Kafka's. By default, the format follows from "
+                + "each key's type")
 @ConnectorAttribute(
         name = "value.serializer",
         type = "string",
         direction = OUTGOING,
-        description =
-                "How payloads are written: a serializer of Kafka's by its name, or a class. Unset, as the type of "
-                        + "each payload has it, and JSON for classes of the application")
+        description = "The serializer class for payloads, which may be one of Kafka's. By default, the format follows "
+                + "from each payload's type, and is JSON for application classes")
 @ConnectorAttribute(
         name = "key-serialization-failure-handler",
         type = "string",
         direction = OUTGOING,
-        description =
-                "The `@Identifier` of a bean that implements `SerializationFailureHandler`, which says how keys are written where the serializer fails")
+        description = "The `@Identifier` of a `SerializationFailureHandler` bean that supplies the bytes when the key "
+                + "serializer fails")
 @ConnectorAttribute(
         name = "value-serialization-failure-handler",
         type = "string",
         direction = OUTGOING,
         description =
-                "The `@Identifier` of a bean that implements `SerializationFailureHandler`, which says how payloads are written where the serializer fails")
+                "The `@Identifier` of a `SerializationFailureHandler` bean that supplies the bytes when the value "
+                        + "serializer fails")
 @ConnectorAttribute(
         name = "acks",
         type = "string",
         direction = OUTGOING,
         defaultValue = "all",
-        description = "When a record counts as written: `all` (by all replicas in sync, and once), or `1` (by the "
-                + "leader alone)")
+        description =
+                "When a record is acknowledged: `all` waits for all in-sync replicas and is idempotent, `1` waits "
+                        + "only for the leader")
 @ConnectorAttribute(
         name = "compression.type",
         type = "string",
@@ -128,42 +130,42 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "int",
         direction = OUTGOING,
         defaultValue = "1048576",
-        description = "The largest record in bytes that is sent")
+        description = "The maximum size of a record, in bytes")
 @ConnectorAttribute(
         name = "buffer.memory",
         type = "long",
         direction = OUTGOING,
         defaultValue = "33554432",
-        description = "What records under way may take in bytes; further ones wait")
+        description = "The memory for records in flight, in bytes. Further records wait")
 @ConnectorAttribute(
         name = "delivery.timeout.ms",
         type = "int",
         direction = OUTGOING,
         defaultValue = "120000",
-        description = "How long a record may take, with all that has to be tried again; then its message is nacked")
+        description = "The time limit for sending a record, including retries. After it, the message is nacked")
 @ConnectorAttribute(
         name = "key",
         type = "string",
         direction = OUTGOING,
-        description = "The key of records that have none")
+        description = "The key for records that have none")
 @ConnectorAttribute(
         name = "partition",
         type = "int",
         direction = OUTGOING,
         defaultValue = "-1",
-        description = "The partition of records that name none; -1 to have it follow from the key")
+        description = "The partition for records that set none. -1 partitions by key")
 @ConnectorAttribute(
         name = "max-inflight-messages",
         type = "long",
         direction = OUTGOING,
         defaultValue = "1024",
-        description = "How many messages may be on their way to the broker; 0 for 100000")
+        description = "The maximum number of messages that wait for the broker's acknowledgment. 0 means 100,000")
 @ConnectorAttribute(
         name = "close-timeout",
         type = "int",
         direction = OUTGOING,
         defaultValue = "10000",
-        description = "How many milliseconds records under way get when the application ends")
+        description = "How long shutdown waits for records in flight, in milliseconds")
 @ConnectorAttribute(
         name = "merge",
         type = "boolean",
@@ -175,150 +177,155 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "boolean",
         direction = OUTGOING,
         defaultValue = "false",
-        description = "Whether a record without a key gets that of the record which its message comes from")
+        description = "Whether a record without a key gets the key of the incoming record that it derives from")
 @ConnectorAttribute(
         name = "propagate-headers",
         type = "string",
         direction = OUTGOING,
         defaultValue = "",
-        description = "Headers, separated by commas, that records get from the record which their message comes from")
+        description = "A comma-separated list of headers to copy from the incoming record to the outgoing record")
 @ConnectorAttribute(
         name = "reply.topic",
         type = "string",
         direction = OUTGOING,
-        description =
-                "Where a `KafkaRequestReply` of the channel hears answers; unset, `topic` with `-replies` behind it")
+        description = "The topic from which a `KafkaRequestReply` reads replies. Defaults to `topic` with the suffix "
+                + "`-replies`")
 @ConnectorAttribute(
         name = "reply.partition",
         type = "int",
         direction = OUTGOING,
-        description =
-                "The partition of `reply.topic` that this application alone listens to; unset, it listens to all, as others do")
+        description = "The partition of `reply.topic` that receives this application's replies. By default, the "
+                + "application reads all partitions")
 @ConnectorAttribute(
         name = "reply.timeout",
         type = "int",
         direction = OUTGOING,
         defaultValue = "5000",
-        description = "How many milliseconds a `KafkaRequestReply` waits for an answer")
+        description = "How long a `KafkaRequestReply` waits for a reply, in milliseconds")
 @ConnectorAttribute(
         name = "reply.value.deserializer",
         type = "string",
         direction = OUTGOING,
         description =
-                "The deserializer for the replies of a `KafkaRequestReply`; unset, they are read as its reply type")
+                "The deserializer class for the replies of a `KafkaRequestReply`. By default, replies are read as "
+                        + "its reply type")
 @ConnectorAttribute(
         name = "cloud-events-mode",
         type = "string",
         direction = OUTGOING,
         defaultValue = "binary",
         description =
-                "Where records say what event they are: `binary` in headers, `structured` in their values, which are JSON then")
+                "The Cloud Events content mode: `binary` puts the event's attributes in headers, `structured` puts "
+                        + "them in a JSON value")
 @ConnectorAttribute(
         name = "cloud-events-source",
         alias = "cloud-events-default-source",
         type = "string",
         direction = OUTGOING,
         description =
-                "The source of events that do not say theirs; with `cloud-events-type` it makes each message an event")
+                "The default `source` of events. If `cloud-events-type` is also set, every message is written as an"
+                        + " event")
 @ConnectorAttribute(
         name = "cloud-events-type",
         alias = "cloud-events-default-type",
         type = "string",
         direction = OUTGOING,
-        description = "The type of events that do not say theirs")
+        description = "The default `type` of events")
 @ConnectorAttribute(
         name = "cloud-events-subject",
         alias = "cloud-events-default-subject",
         type = "string",
         direction = OUTGOING,
-        description = "The subject of events that do not say theirs")
+        description = "The default `subject` of events")
 @ConnectorAttribute(
         name = "cloud-events-data-content-type",
         alias = "cloud-events-default-data-content-type",
         type = "string",
         direction = OUTGOING,
-        description = "The content type of events that do not say theirs")
+        description = "The default `datacontenttype` of events")
 @ConnectorAttribute(
         name = "cloud-events-data-schema",
         alias = "cloud-events-default-data-schema",
         type = "string",
         direction = OUTGOING,
-        description = "The schema of events that do not say theirs")
+        description = "The default `dataschema` of events")
 @ConnectorAttribute(
         name = "cloud-events-insert-timestamp",
         alias = "cloud-events-default-timestamp",
         type = "boolean",
         direction = OUTGOING,
         defaultValue = "true",
-        description = "Whether events that say no time get that of their writing")
+        description = "Whether events without a `time` get the time of sending")
 @ConnectorAttribute(
         name = "topics",
         type = "string",
         direction = INCOMING,
-        description = "Several topics to read, separated by commas, instead of `topic`")
+        description = "A comma-separated list of topics to read, instead of `topic`")
 @ConnectorAttribute(
         name = "pattern",
         type = "boolean",
         direction = INCOMING,
         defaultValue = "false",
-        description =
-                "Whether `topic` is a regular expression, which has to match whole names; the channel's own topics "
-                        + "for failed records are left out")
+        description = "Whether `topic` is a regular expression, which must match the whole name. The channel's "
+                + "dead-letter and retry topics are excluded")
 @ConnectorAttribute(
         name = "assign-seek",
         type = "string",
         direction = INCOMING,
-        description = "Partitions to read without a group's help, separated by commas, each `topic:partition:offset`; "
-                + "offset 0 is the beginning and -1 the end, without one reading goes on where the group has "
-                + "committed; the topic may be left out if there is one only")
+        description =
+                "Partitions to assign manually, as a comma-separated list of `topic:partition:offset`. Offset 0 is "
+                        + "the beginning and -1 the end. Without an offset, consumption starts at the committed offset. The "
+                        + "topic is optional if the channel has only one")
 @ConnectorAttribute(
         name = "key.deserializer",
         type = "string",
         direction = INCOMING,
-        description = "How keys are read: a deserializer of Kafka's by its name, or a class. Unset, as text, or as a "
-                + "`Record<K, V>` in the method's signature has it")
+        description =
+                "The deserializer class for keys, which may be one of Kafka's. By default, keys are read as text, "
+                        + "or as the `K` of a `Record<K, V>` parameter")
 @ConnectorAttribute(
         name = "value.deserializer",
         type = "string",
         direction = INCOMING,
         description =
-                "How payloads are read: a deserializer of Kafka's by its name, or a class. Unset, as the method's "
-                        + "signature has it, and JSON for classes of the application")
+                "The deserializer class for payloads, which may be one of Kafka's. By default, payloads are read as"
+                        + " the method's parameter type, with JSON for application classes")
 @ConnectorAttribute(
         name = "group.id",
         type = "string",
         direction = INCOMING,
-        description = "The group that shares the topics' partitions; unset, `quarkus.application.name`, or else a name "
-                + "that nobody has; `delayed-retry-topic` needs one of the first two")
+        description = "The consumer group. Defaults to `quarkus.application.name`, or else to a random id. "
+                + "`delayed-retry-topic` cannot use a random id")
 @ConnectorAttribute(
         name = "group.instance.id",
         type = "string",
         direction = INCOMING,
-        description = "Makes the channel a static member of its group, which keeps its partitions when it restarts")
+        description = "Makes the consumer a static group member, which keeps its partitions across a restart")
 @ConnectorAttribute(
         name = "auto.offset.reset",
         type = "string",
         direction = INCOMING,
         defaultValue = "latest",
-        description = "Where to begin without a committed offset: `earliest`, `latest` or `none`, which fails")
+        description = "Where to start without a committed offset: `earliest`, `latest`, or `none` to fail")
 @ConnectorAttribute(
         name = "isolation.level",
         type = "string",
         direction = INCOMING,
         defaultValue = "read_uncommitted",
-        description = "`read_uncommitted`, or `read_committed` to leave out what transactions aborted")
+        description = "`read_uncommitted`, or `read_committed` to skip the records of aborted transactions")
 @ConnectorAttribute(
         name = "max.poll.records",
         type = "int",
         direction = INCOMING,
         defaultValue = "500",
-        description = "How many records are taken out of the client's buffer at once")
+        description = "The maximum number of records taken from the client's buffer at once")
 @ConnectorAttribute(
         name = "fetch.min.bytes",
         type = "int",
         direction = INCOMING,
         defaultValue = "1",
-        description = "How much a broker gathers before it answers, unless `fetch.max.wait.ms` is over")
+        description =
+                "The minimum amount of data for a fetch response. The broker waits up to `fetch.max.wait.ms` for it")
 @ConnectorAttribute(
         name = "fetch.max.wait.ms",
         type = "int",
@@ -330,179 +337,177 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "int",
         direction = INCOMING,
         defaultValue = "52428800",
-        description = "How much a broker sends at once")
+        description = "The maximum amount of data in a fetch response")
 @ConnectorAttribute(
         name = "max.partition.fetch.bytes",
         type = "int",
         direction = INCOMING,
         defaultValue = "1048576",
-        description = "How much of one partition a broker sends at once")
+        description = "The maximum amount of data for one partition in a fetch response")
 @ConnectorAttribute(
         name = "session.timeout.ms",
         type = "int",
         direction = INCOMING,
         defaultValue = "45000",
-        description = "How long the member may be silent before others get its partitions")
+        description = "How long the coordinator waits for a heartbeat before it reassigns the consumer's partitions")
 @ConnectorAttribute(
         name = "heartbeat.interval.ms",
         type = "int",
         direction = INCOMING,
         defaultValue = "3000",
-        description = "How often the member says that it lives")
+        description = "The time between heartbeats")
 @ConnectorAttribute(
         name = "max.poll.interval.ms",
         type = "int",
         direction = INCOMING,
         defaultValue = "300000",
-        description = "How long a rebalance waits for the member to join; slow handlers are no reason to lose "
-                + "partitions")
+        description =
+                "How long a rebalance waits for the consumer to rejoin. Slow processing does not make the consumer "
+                        + "lose its partitions")
 @ConnectorAttribute(
         name = "partition.assignment.strategy",
         type = "string",
         direction = INCOMING,
         defaultValue = "CooperativeStickyAssignor",
-        description =
-                "How partitions are shared: `CooperativeStickyAssignor` or `RangeAssignor`, or both, separated by "
-                        + "commas")
+        description = "The partition assignor: `CooperativeStickyAssignor`, `RangeAssignor`, or both, separated by a "
+                + "comma")
 @ConnectorAttribute(
         name = "commit-strategy",
         type = "string",
         direction = INCOMING,
-        description =
-                "What acknowledging does: `throttled` commits now and then up to the first record that is not "
-                        + "acknowledged, `latest` commits each record at once, with all before it, `ignore` commits "
-                        + "nothing, `checkpoint` keeps offsets with a state of the application's; or the `@Identifier` of a bean that implements `CommitHandler.Factory`. Unset, `throttled`")
+        description = "How offsets are committed. `throttled` (the default) commits periodically, up to the first "
+                + "unacknowledged record. `latest` commits each acknowledged record at once, which includes all "
+                + "earlier ones. `ignore` commits nothing. `checkpoint` saves offsets with the application's state. "
+                + "Any other value is the `@Identifier` of a `CommitHandler.Factory` bean")
 @ConnectorAttribute(
         name = "checkpoint.state-type",
         type = "string",
         direction = INCOMING,
-        description = "The class of what `commit-strategy=checkpoint` keeps for each partition, with its offset")
+        description = "The class of the state that `commit-strategy=checkpoint` saves with each partition's offset")
 @ConnectorAttribute(
         name = "checkpoint.state-store",
         type = "string",
         direction = INCOMING,
-        description = "Where `commit-strategy=checkpoint` keeps it: the `@Identifier` of a bean that implements "
-                + "`CheckpointStore.Factory`; unset, `file`")
+        description =
+                "Where `commit-strategy=checkpoint` saves the state: `file` (the default), or the `@Identifier` of "
+                        + "a `CheckpointStore.Factory` bean")
 @ConnectorAttribute(
         name = "checkpoint.file.state-dir",
         type = "string",
         direction = INCOMING,
-        description = "The directory for `checkpoint.state-store=file`, which all members of the group have to see")
+        description = "The directory for `checkpoint.state-store=file`. All group members must share it")
 @ConnectorAttribute(
         name = "auto.commit.interval.ms",
         type = "int",
         direction = INCOMING,
         defaultValue = "5000",
-        description = "How often `throttled` commits")
+        description = "The time between periodic commits")
 @ConnectorAttribute(
         name = "enable.auto.commit",
         type = "boolean",
         direction = INCOMING,
         defaultValue = "false",
-        description =
-                "Whether records are committed once they were given to the application, whatever it makes of them")
+        description = "Whether delivered records are committed without waiting for their acknowledgment")
 @ConnectorAttribute(
         name = "throttled.unprocessed-record-max-age.ms",
         type = "int",
         direction = INCOMING,
         defaultValue = "60000",
-        description =
-                "When a record that is not acknowledged gets a warning in the log and in the health report, which "
-                        + "stays up; 0 for never")
+        description = "The age at which an unacknowledged record causes a warning in the log and in the health report. "
+                + "The health check stays up. 0 turns the warning off")
 @ConnectorAttribute(
         name = "failure-strategy",
         type = "string",
         direction = INCOMING,
         defaultValue = "fail",
-        description =
-                "What a nack does: `fail` ends the channel, `ignore` goes on, `dead-letter-queue` writes the record to another topic and goes on, "
-                        + "`delayed-retry-topic` has it come again later, and does the same in the end; or the `@Identifier` of a bean that implements `FailureHandler.Factory`")
+        description = "How a nack is handled. `fail` stops the channel. `ignore` skips the record. `dead-letter-queue` "
+                + "writes it to the dead-letter topic. `delayed-retry-topic` retries it later, and finally writes it "
+                + "to the dead-letter topic. Any other value is the `@Identifier` of a `FailureHandler.Factory` bean")
 @ConnectorAttribute(
         name = "dead-letter-queue.topic",
         type = "string",
         direction = INCOMING,
-        description = "Where failed records go; unset, `dead-letter-topic-` and the channel's name")
+        description = "The topic for failed records. Defaults to `dead-letter-topic-` followed by the channel's name")
 @ConnectorAttribute(
         name = "fail-on-deserialization-failure",
         type = "boolean",
         direction = INCOMING,
         defaultValue = "true",
-        description =
-                "Whether a record that cannot be read is a failure, as it always is with `dead-letter-queue`; otherwise its payload or key is null")
+        description = "Whether a record that cannot be deserialized goes to the failure strategy. If false, its key or "
+                + "payload is null. Always true with `dead-letter-queue`")
 @ConnectorAttribute(
         name = "key-deserialization-failure-handler",
         type = "string",
         direction = INCOMING,
-        description =
-                "The `@Identifier` of a bean that implements `DeserializationFailureHandler`, which says what keys are that cannot be read")
+        description = "The `@Identifier` of a `DeserializationFailureHandler` bean that replaces keys that cannot be "
+                + "deserialized")
 @ConnectorAttribute(
         name = "value-deserialization-failure-handler",
         type = "string",
         direction = INCOMING,
         description =
-                "The `@Identifier` of a bean that implements `DeserializationFailureHandler`, which says what payloads are that cannot be read")
+                "The `@Identifier` of a `DeserializationFailureHandler` bean that replaces payloads that cannot be "
+                        + "deserialized")
 @ConnectorAttribute(
         name = "ordered",
         type = "string",
         direction = INCOMING,
-        description =
-                "What a method that takes several messages at a time, as with `@Blocking(ordered = false)`, gets one after the other "
-                        + "nevertheless: `key` for records with the same key, `partition` for those of each partition")
+        description = "Keeps the order for a method that processes messages concurrently, as with `@Blocking(ordered = "
+                + "false)`: `key` within each record key, `partition` within each partition")
 @ConnectorAttribute(
         name = "ordered.max-concurrency",
         type = "int",
         direction = INCOMING,
-        description = "How many messages are in process at a time with `ordered`; unset, `max.poll.records`")
+        description = "The maximum number of messages in process with `ordered`. Defaults to `max.poll.records`")
 @ConnectorAttribute(
         name = "revoke-timeout",
         type = "int",
         direction = INCOMING,
         defaultValue = "10000",
-        description = "How many milliseconds messages in process get when their partition goes to another member, or "
-                + "the application ends")
+        description = "How long a partition revocation or a shutdown waits for messages in process, in milliseconds")
 @ConnectorAttribute(
         name = "graceful-shutdown",
         type = "boolean",
         direction = INCOMING,
         defaultValue = "true",
-        description = "Whether the application's end waits for messages in process")
+        description = "Whether shutdown waits for messages in process")
 @ConnectorAttribute(
         name = "broadcast",
         type = "boolean",
         direction = INCOMING,
         defaultValue = "false",
-        description = "Whether several methods may read the channel, each all of it")
+        description = "Whether several methods may read the channel. Each receives every message")
 @ConnectorAttribute(
         name = "delayed-retry-topic.topics",
         type = "string",
         direction = INCOMING,
-        description =
-                "Where failed records wait for the next attempt, separated by commas; each name ends with `_` and how many milliseconds they wait there. Unset, the channel's name with `_retry_10000`, `_retry_20000` and `_retry_50000`")
+        description = "A comma-separated list of retry topics. Each name ends with `_` and its delay in milliseconds. "
+                + "Defaults to the channel's name with the suffixes `_retry_10000`, `_retry_20000` and `_retry_50000`")
 @ConnectorAttribute(
         name = "delayed-retry-topic.max-retries",
         type = "int",
         direction = INCOMING,
-        description = "How many further attempts there are; unset, as many as topics")
+        description = "The maximum number of retries. Defaults to the number of retry topics")
 @ConnectorAttribute(
         name = "delayed-retry-topic.timeout",
         type = "int",
         direction = INCOMING,
         defaultValue = "120000",
-        description = "How many milliseconds after the first attempt the last one may begin")
+        description = "The time after the first failure within which a retry may start, in milliseconds")
 @ConnectorAttribute(
         name = "batch",
         type = "boolean",
         direction = INCOMING,
         defaultValue = "false",
-        description =
-                "Whether a message has all records that are there when it is made, at most `max.poll.records`: its payload is a list")
+        description = "Whether each message holds a list of all available records, at most `max.poll.records`")
 @ConnectorAttribute(
         name = "consumer-rebalance-listener.name",
         type = "string",
         direction = INCOMING,
         description =
-                "The `@Identifier` of a bean that implements `io.rowlock.client.RebalanceListener`; unset, that of the group's name, if there is one")
-public interface Rowlock {
+                "The `@Identifier` of an `io.rowlock.client.RebalanceListener` bean. Defaults to the group id, if a"
+                        + " bean has that identifier")
+public interface ConnectorAttributes {
 
     String NAME = "rowlock";
 }

@@ -1,0 +1,24 @@
+package io.rowlock.systemtest;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Users copy the examples, so these must not depend on internal classes. */
+class ExampleArchitectureTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop", "warehouse"})
+    void exampleUsesOnlyThePublicApi(String service) {
+        String own = "io.rowlock.example." + service;
+        noClasses()
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.rowlock..")
+                        .and(resideOutsideOfPackages(own + "..", "io.rowlock.connector", "io.rowlock.client")))
+                .check(new ClassFileImporter().importPackages(own));
+    }
+}
