@@ -7,7 +7,7 @@ import io.rowlock.connector.CheckpointMetadata;
 import io.rowlock.connector.commit.CheckpointedPartition.Snapshot;
 import org.junit.jupiter.api.Test;
 
-/** Whatever becomes of a message, it counts once or not at all. */
+/** A message changes the checkpoint state at most once, whatever its outcome. */
 class CheckpointMetadataTest {
 
     private final CheckpointedPartition<Long> partition =

@@ -15,7 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Texts whose lanes are their first letters. */
+/** Uses strings as records, with their first letter as the ordering key. */
 class KeyOrderedDispatcherTest {
 
     private static final int LANES_MAX = 3;

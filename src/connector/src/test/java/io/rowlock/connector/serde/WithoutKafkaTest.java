@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Names of Kafka's classes in a configuration ask for nothing on the class path, where these tests have nothing of Kafka's. */
+/** The names of Kafka's serdes work without Kafka on the class path, as in this module's tests. */
 class WithoutKafkaTest {
 
     private static final String PACKAGE = "org.apache.kafka.common.serialization.";

@@ -1,4 +1,4 @@
-/** The arithmetic of the benchmark, which must not flatter anybody. */
+/** Tests of the calculations, options and helpers of the benchmarks. */
 @NullMarked
 package io.rowlock.bench;
 

@@ -13,7 +13,7 @@ import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.jboss.weld.environment.se.Weld;
 import org.jboss.weld.environment.se.WeldContainer;
 
-/** An application with channels: a CDI container with all that is on the class path, and a configuration of its own. */
+/** A test application: a CDI container with everything on the class path, and its own configuration. */
 final class Application implements AutoCloseable {
 
     private static final int ORDINAL = 1_000;

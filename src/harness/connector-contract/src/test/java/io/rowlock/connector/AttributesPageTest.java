@@ -14,8 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/reference/connector-attributes.md} lists the attributes and the cases of the contract that there are. After a change of them: {@code -Dtest=AttributesPageTest
- * -Drowlock.docs.write=true}.
+ * Checks that {@code docs/reference/connector-attributes.md} lists the current attributes and contract cases.
+ * Regenerate the page with {@code -Dtest=AttributesPageTest -Drowlock.docs.write=true}.
  */
 class AttributesPageTest {
 

@@ -9,7 +9,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** Both connectors in one application, as whoever moves from one to the other has them for a while. */
+/** Runs both connectors in one application, as during a migration. */
 class BesideSmallRyeKafkaTest {
 
     private static final String STRINGS = "org.apache.kafka.common.serialization.String";

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 
-/** What operators see of channels. */
+/** Tests the metrics of channels. */
 @WithRowlock(topics = "topic")
 class ChannelMetricsTest {
 

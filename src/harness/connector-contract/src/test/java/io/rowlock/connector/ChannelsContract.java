@@ -24,7 +24,7 @@ import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How an application may put its channels together, and what it lives through with them, through either connector. */
+/** The contract of both connectors for channel wiring and broker outages. */
 @WithRowlock(topics = {"topic", "wide:4"})
 abstract class ChannelsContract {
 

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Offsets and what follows from the records before them go on together. */
+/** Tests that offsets and the application's state resume together. */
 @WithRowlock(topics = "topic")
 class CheckpointsTest {
 

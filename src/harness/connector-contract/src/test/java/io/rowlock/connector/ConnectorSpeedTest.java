@@ -31,9 +31,10 @@ import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
 /**
- * What it costs an application to have messages go from {@code @Outgoing} through a node to {@code @Incoming}, with either connector, in
- * turns. Prints each run, and a table of them all but the first, which warms up; {@code docs/benchmarks.md} has one, and says how to get it.
- * By default it sends few messages through an embedded broker, which only shows that they all arrive.
+ * Measures the cost of a round trip from {@code @Outgoing} through a broker to {@code @Incoming}, alternating between
+ * the connectors. Prints each run and a table without the warm-up run. {@code docs/benchmarks.md} has the command.
+ *
+ * <p>By default it sends a few messages through an embedded broker, and only checks that they all arrive.
  */
 @LongTier
 @WithRowlock

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the tests of this module prove of which connector, by their names. Those of a contract run through both. */
+/** Lists this module's test cases, and the connectors on which each runs. Contract cases run on both. */
 final class ContractCases {
 
     private static final String OTHER = "SmallRyeKafka";

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** What differs in the source of applications that use one connector or the other: the names of its classes. */
+/** Hides the class names that differ between the two connectors. */
 interface Dialect {
 
     /** Where a record is to go; null and -1 leave it open. */

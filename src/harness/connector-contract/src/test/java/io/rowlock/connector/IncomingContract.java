@@ -20,7 +20,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 
-/** What an application that reads may build on, through either connector. */
+/** The contract of both connectors for incoming channels. */
 @WithRowlock(topics = {"topic", "wide:4"})
 abstract class IncomingContract {
 

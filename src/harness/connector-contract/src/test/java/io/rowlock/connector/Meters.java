@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An OpenTelemetry that keeps all that its instruments are told. Every builder of its interfaces returns itself until it builds an
- * instrument, so that one way of answering does for all.
+ * A fake OpenTelemetry that records all measurements. Each builder returns itself until it builds an instrument, so one
+ * handler serves all interfaces.
  */
 @ApplicationScoped
 class Meters {

@@ -22,7 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.junit.jupiter.api.Test;
 
-/** Methods that take several messages at a time, and yet keep an order. */
+/** Tests the ordering of messages that a method processes concurrently. */
 @WithRowlock(topics = "topic")
 class OrderedProcessingTest {
 

@@ -28,7 +28,7 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** What an application that writes may build on, through either connector. */
+/** The contract of both connectors for outgoing channels. */
 @WithRowlock
 abstract class OutgoingContract {
 

@@ -24,7 +24,9 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** What an application that reads and writes passes on of a record, through either connector. */
+/**
+ * The contract of both connectors for propagating traces, events, keys and headers from incoming to outgoing records.
+ */
 @WithRowlock(topics = {"from", "to"})
 abstract class PropagationContract {
 

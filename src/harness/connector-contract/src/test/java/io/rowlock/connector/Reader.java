@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
-/** Hands messages to a test, which says what becomes of each, in any order. */
+/** Hands messages to a test, which acks or nacks them in any order. */
 @ApplicationScoped
 class Reader {
 

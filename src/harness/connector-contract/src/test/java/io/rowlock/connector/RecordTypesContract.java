@@ -21,7 +21,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** What methods may take beside payloads and messages, through either connector. */
+/** The contract of both connectors for record and keyed-stream parameter types. */
 @WithRowlock(topics = "topic")
 abstract class RecordTypesContract {
 

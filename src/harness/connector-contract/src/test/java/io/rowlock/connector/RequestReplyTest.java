@@ -25,7 +25,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** Questions by one topic, and answers by another. */
+/** Tests requests on one topic with replies on another. */
 @WithRowlock(topics = "questions:3")
 class RequestReplyTest {
 

@@ -17,7 +17,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 
-/** Ours, with what it does beyond the other. */
+/** Runs the contract on this connector, and tests its additional behaviour. */
 class RowlockChannelsTest extends ChannelsContract {
 
     RowlockChannelsTest() {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Ours. */
+/** The dialect of this connector. */
 final class RowlockDialect implements Dialect {
 
     @Override

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of records that fail, where the other connector does less. */
+/** Tests the failure handling that goes beyond SmallRye's connector. */
 @WithRowlock(topics = {"topic", "wide:4"})
 class RowlockFailuresTest {
 

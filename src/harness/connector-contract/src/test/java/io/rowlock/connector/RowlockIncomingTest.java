@@ -28,7 +28,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Ours, with what it does beyond the other. */
+/** Runs the contract on this connector, and tests its additional behaviour. */
 class RowlockIncomingTest extends IncomingContract {
 
     RowlockIncomingTest() {

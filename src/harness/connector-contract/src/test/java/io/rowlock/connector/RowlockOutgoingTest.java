@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Ours, with what it does beyond the other. */
+/** Runs the contract on this connector, and tests its additional behaviour. */
 class RowlockOutgoingTest extends OutgoingContract {
 
     RowlockOutgoingTest() {

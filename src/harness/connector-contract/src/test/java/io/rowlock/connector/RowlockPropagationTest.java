@@ -12,7 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** Ours. */
+/** Runs the contract on this connector. */
 class RowlockPropagationTest extends PropagationContract {
 
     RowlockPropagationTest() {

@@ -15,7 +15,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 
-/** Ours, with types that nobody had to name in the configuration. */
+/** Runs the contract on this connector, and tests types that need no configured deserializer. */
 class RowlockRecordTypesTest extends RecordTypesContract {
 
     RowlockRecordTypesTest() {

@@ -1,6 +1,6 @@
 package io.rowlock.connector;
 
-/** Ours. */
+/** Runs the contract on this connector. */
 class RowlockSlowReceiversTest extends SlowReceiversContract {
 
     RowlockSlowReceiversTest() {

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.junit.jupiter.api.Test;
 
-/** Commit and failure strategies that applications bring along. */
+/** Tests custom commit and failure strategies. */
 @WithRowlock(topics = {"topic", "wide:4"})
 class RowlockStrategiesTest {
 

@@ -28,7 +28,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What an application may build on that takes less than there is, through either connector. */
+/** The contract of both connectors for backpressure. */
 @WithRowlock(topics = "topic")
 abstract class SlowReceiversContract {
 

@@ -15,7 +15,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** That of SmallRye's connector for Kafka. */
+/** The dialect of SmallRye's Kafka connector. */
 final class SmallRyeKafkaDialect implements Dialect {
 
     @Override

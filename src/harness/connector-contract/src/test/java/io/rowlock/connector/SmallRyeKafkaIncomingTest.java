@@ -3,7 +3,7 @@ package io.rowlock.connector;
 import io.rowlock.embedded.EmbeddedBroker;
 import java.util.Map;
 
-/** The connector that the contract was taken from. */
+/** Runs the contract on SmallRye's Kafka connector. */
 class SmallRyeKafkaIncomingTest extends IncomingContract {
 
     SmallRyeKafkaIncomingTest() {

@@ -1,6 +1,6 @@
 package io.rowlock.connector;
 
-/** The connector that the contract was taken from. */
+/** Runs the contract on SmallRye's Kafka connector. */
 class SmallRyeKafkaOutgoingTest extends OutgoingContract {
 
     SmallRyeKafkaOutgoingTest() {

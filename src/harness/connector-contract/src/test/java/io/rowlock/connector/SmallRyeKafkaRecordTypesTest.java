@@ -5,7 +5,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
-/** The connector that the contract was taken from. */
+/** Runs the contract on SmallRye's Kafka connector. */
 class SmallRyeKafkaRecordTypesTest extends RecordTypesContract {
 
     SmallRyeKafkaRecordTypesTest() {

@@ -2,7 +2,7 @@ package io.rowlock.connector;
 
 import io.rowlock.testkit.tier.LongTier;
 
-/** The connector that the contract was taken from. */
+/** Runs the contract on SmallRye's Kafka connector. */
 @LongTier
 class SmallRyeKafkaSlowReceiversTest extends SlowReceiversContract {
 

@@ -30,7 +30,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** What is in a broker, as Kafka's own clients see it. */
+/** Reads and writes a broker's topics and offsets with Kafka's own clients. */
 final class Topics {
 
     static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -18,7 +18,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of records that do not have the form which they should have. */
+/** Tests serialization and deserialization failures. */
 @WithRowlock(topics = "topic")
 class UnreadableRecordsTest {
 

@@ -1,4 +1,4 @@
-/** The connector held against SmallRye's for Kafka: the same applications, through either, at the same broker. */
+/** Runs the same applications on this connector and on SmallRye's Kafka connector, against the same broker. */
 @NullMarked
 package io.rowlock.connector;
 

@@ -40,7 +40,9 @@ final class FailoverClients implements AutoCloseable {
     private final int partitions;
     private final KafkaProducer<byte[], byte[]> producer;
     private final KafkaConsumer<byte[], byte[]> consumer;
-    /** By partition, and for commits: the first of what was sent after {@link #since}, or an older one as long as there is none. */
+    /**
+     * By partition, and for commits: the first success sent after {@link #since}, or an older one until there is one.
+     */
     private final Map<String, Success> firsts = new ConcurrentHashMap<>();
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();

@@ -77,7 +77,7 @@ final class BareLog implements Closeable {
     /**
      * Whole writes of about {@code bytesMax}; none if nothing comes within {@code waitMillis}.
      *
-     * @param offset 0, or where an earlier answer ended
+     * @param offset 0, or where an earlier read ended
      */
     synchronized FileRange read(long offset, int bytesMax, int waitMillis) throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);

@@ -11,12 +11,12 @@ public final class DistributionTable {
     private DistributionTable() {}
 
     /**
-     * One row.
+     * Returns one row.
      *
-     * @param what for the first column
-     * @param until for the third
-     * @param runs what was measured in each, at least one
-     * @param column which of it, in milliseconds
+     * @param what the first column
+     * @param until the third column
+     * @param runs the measures of each run, at least one run
+     * @param column the index of the measure, which is in milliseconds
      */
     public static String row(String what, String until, List<double[]> runs, int column) {
         double[] sorted = runs.stream().mapToDouble(run -> run[column]).sorted().toArray();

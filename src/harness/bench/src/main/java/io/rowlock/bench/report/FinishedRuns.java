@@ -43,7 +43,7 @@ public final class FinishedRuns {
         return new FinishedRuns(null);
     }
 
-    /** What was measured in each run of a series, in their order. */
+    /** Returns the measures of each run of a series, in order. */
     public List<double[]> of(String series) {
         return lines.stream()
                 .map(line -> line.split("\t", -1))

@@ -130,7 +130,7 @@ final class SharedJournal implements SyncStrategy {
         if (at + bytes <= half) {
             return;
         }
-        // What the other half covers must be in its files before that is written over.
+        // The files that the other half covers must be synced before it is overwritten.
         for (Future<?> sync : checkpoint) {
             sync.get();
         }
@@ -163,7 +163,7 @@ final class SharedJournal implements SyncStrategy {
             throw new IOException("the last checkpoint failed", e);
         }
         checkpoints.shutdown();
-        // The share of the files that no checkpoint has synced yet belongs to what was measured.
+        // Syncing the remaining files is part of the measurement.
         for (FileChannel file : files) {
             file.force(false);
             file.close();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where the attributes of the channel {@code c} come from, and how unsupported ones are reported. */
+/** Tests the sources of a channel's attributes, and the reports of unsupported ones. */
 class InheritedAttributesTest {
 
     private static final String IN = "mp.messaging.incoming.c.";

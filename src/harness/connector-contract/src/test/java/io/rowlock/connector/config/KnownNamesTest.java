@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.junit.jupiter.api.Test;
 
-/** Who comes with a configuration of the other connector is told of each attribute what becomes of it. */
+/** Every attribute of SmallRye's connector and Kafka's clients is either supported or reported. */
 class KnownNamesTest {
 
     /** Better than there: see docs/develop/from-smallrye.md. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What goes by the name of a serializer of Kafka's writes the same bytes, and reads them back. */
+/** The built-in formats write and read the same bytes as Kafka's serdes of the same name. */
 class SerializedFormsTest {
 
     private static final String QUARKUS = "io.quarkus.kafka.client.serialization.";
