@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenLoop {
     public static final String CLIENT_ID = "open-loop";
     public static final int RECORD_BYTES = 1_024;
-    public static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99, 100};
+    public static final List<Double> PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 99.99, 100.0);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

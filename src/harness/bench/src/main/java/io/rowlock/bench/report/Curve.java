@@ -93,10 +93,10 @@ record Curve(String name, String title, ToDoubleFunction<BenchCase> position, Do
             return List.of();
         }
         // The last one is the maximum, which has no place on such an axis.
-        return IntStream.range(0, OpenLoop.PERCENTILES.length - 1)
+        return IntStream.range(0, OpenLoop.PERCENTILES.size() - 1)
                 .mapToObj(i -> point(
-                        100 / (100 - OpenLoop.PERCENTILES[i]),
-                        "p" + Double.toString(OpenLoop.PERCENTILES[i]).replace(".0", ""),
+                        100 / (100 - OpenLoop.PERCENTILES.get(i)),
+                        "p" + Double.toString(OpenLoop.PERCENTILES.get(i)).replace(".0", ""),
                         pairs,
                         i + 1))
                 .toList();
