@@ -1,6 +1,6 @@
-# Three nodes, the PostgreSQL that they share, and Prometheus and Grafana to watch them, on one machine. In the root of the repository:
+# Three nodes, their PostgreSQL, Prometheus and Grafana on one machine. Run this in the root of the repository:
 #   mvn -Dquickly -pl src/node -am package && docker compose -f docker/compose.yaml up --build
-# Clients of this machine connect to 127.0.0.1:19092, :29092 or :39092, containers in the network rowlock_default to rowlock-1:9092.
+# Clients on this machine use 127.0.0.1:19092, :29092 or :39092. Containers in the network rowlock_default use rowlock-1:9092.
 name: rowlock
 
 x-node: &node
