@@ -1,13 +1,8 @@
-# Access from outside the cluster: a load balancer for each node, and names that clients can resolve. Put your own domain instead of
-# kafka.example.com, here and in services.yaml; external-dns makes the names, or you do. Whoever reaches these addresses may do
-# everything: there is no authentication yet.
+# A load balancer for each of three nodes, for clients outside Kubernetes. Every client that reaches one has full access.
+# Replace kafka.example.com with your domain, and 10.244.0.0/16 with your cluster's pod addresses, in both rendered files.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
-  - services.yaml
+  - rendered.yaml
 patches:
-  - path: statefulset.yaml
-  - path: network-policy.yaml
-    target:
-      kind: NetworkPolicy
-      name: rowlock
+  - path: rendered-patch.yaml

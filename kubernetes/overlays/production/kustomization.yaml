@@ -1,10 +1,7 @@
-# Three nodes on machines of their own, with the PostgreSQL that the secret rowlock-db-app names, and watched by Prometheus.
+# Three nodes on separate machines, with the PostgreSQL that the secret rowlock-db-app names, and with monitoring.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-  - ../../base
+  - rendered.yaml
 components:
-  - ../../components/several-nodes
   - ../../components/monitoring
-patches:
-  - path: statefulset.yaml

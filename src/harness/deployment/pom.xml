@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-deployment</artifactId>
   <name>Rowlock :: deployment</name>
-  <description>What stands in docker/ and kubernetes/, built, started and held against the models of Kubernetes; tests alone</description>
+  <description>Tests that build, validate and run the contents of docker/ and kubernetes/</description>
 
   <dependencies>
     <dependency>
@@ -26,13 +26,13 @@
       <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Has the Docker engine. -->
+    <!-- For the Docker engine. -->
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For nodes as processes; the rest is what their PostgreSQL is started with. -->
+    <!-- For nodes as processes. The dependencies below start their PostgreSQL. -->
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-systemtest</artifactId>
@@ -67,6 +67,13 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The log of Kafka's clients explains a slow acknowledgement. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>2.0.17</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

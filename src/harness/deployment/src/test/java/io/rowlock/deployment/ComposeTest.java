@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** What of {@code docker/compose.yaml} can be tried without its images. */
+/** Checks the parts of {@code docker/compose.yaml} that need no images. */
 class ComposeTest {
     private static final Path DOCKER = ProjectLayout.root().resolve("docker");
 
@@ -31,7 +31,7 @@ class ComposeTest {
     }
 
     @Test
-    void aNodeUnderstandsItsEnvironment() throws IOException {
+    void aNodeAcceptsItsEnvironment() throws IOException {
         Machine.needs("kcat", "kcat");
         Path home = Machine.freshDirectory("compose");
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"))) {
@@ -56,7 +56,7 @@ class ComposeTest {
     }
 
     @Test
-    void whatIsMountedIsThere() throws IOException {
+    void mountedDirectoriesExist() throws IOException {
         for (String service : List.of("prometheus", "grafana")) {
             for (JsonElement each : service(service).getAsJsonArray("volumes")) {
                 String volume = each.getAsString();

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A node as a process with the environment that a container would give it. Only the addresses that it listens on, and its
- * directory, are this machine's; clients use its listener {@code external}.
+ * A node as a process with a container's environment. Only its ports and its data directory are overridden. Clients use the
+ * listener {@code external}.
  */
 final class ContainerNode extends ServerProcess {
     private final Map<String, String> environment;
@@ -49,11 +49,16 @@ final class ContainerNode extends ServerProcess {
         return ports.get(2);
     }
 
+    /** The address of the listener {@code client}. */
+    String internalBootstrap() {
+        return "127.0.0.1:" + ports.get(0);
+    }
+
     int httpPort() {
         return ports.get(3);
     }
 
-    /** Fails if it was given a setting that it does not know. Of other things a slow machine makes it warn. */
+    /** Fails if the node warned about a setting. Other warnings are normal on a slow machine. */
     void assertKnowsItsSettings() {
         assertThat(standardOutput()).doesNotContainPattern("WARN +\\[(RowlockApplication|config)]");
     }

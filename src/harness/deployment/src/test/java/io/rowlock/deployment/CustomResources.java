@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Kinds that operators add to a cluster, of which Kubernetes' own models know nothing: what we use of their documented fields. */
+/** The fields that the chart uses of the operators' custom resources, which Kubernetes' models do not cover. */
 final class CustomResources {
 
     /**
@@ -16,7 +16,7 @@ final class CustomResources {
      *
      * @param texts fields that hold a text
      * @param numbers fields that hold a number
-     * @param needed fields without which the resource is refused
+     * @param needed fields without which the resource is rejected
      */
     record Shape(Set<String> texts, Set<String> numbers, Set<String> needed) {
 
@@ -41,7 +41,7 @@ final class CustomResources {
             } else if (value instanceof JsonPrimitive leaf) {
                 Set<String> known = leaf.isNumber() ? numbers : texts;
                 if (leaf.isBoolean() || !known.contains(path)) {
-                    throw new IllegalArgumentException(path + " is unknown, or is not to be " + leaf);
+                    throw new IllegalArgumentException(path + " is unknown, or cannot be " + leaf);
                 }
                 found.add(path);
             }

@@ -9,6 +9,8 @@ import io.rowlock.testkit.docker.DockerEngine;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +22,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code docker/Dockerfile} as it stands, on a base image made of this machine's own Java, used as an operator uses it. */
+/** Runs the image of {@code docker/Dockerfile} as an operator would. */
 @Timeout(3_600)
 @LongTier
 class ImageTest {
@@ -57,7 +61,7 @@ class ImageTest {
         return new NodeContainers(engine, NodeImage.NAME);
     }
 
-    /** A node alone in a network that leads nowhere. */
+    /** Starts a node without a network. */
     private static void run(String name, String javaOptions) {
         containers()
                 .run(
@@ -69,7 +73,7 @@ class ImageTest {
                                 "--env=JDK_JAVA_OPTIONS=" + javaOptions));
     }
 
-    /** This machine's kcat in the network of a container, where the node has the addresses that the image gives it. */
+    /** Runs this machine's kcat in the container's network namespace. */
     private static String kcat(String name, String input, String... arguments) {
         List<String> line = new ArrayList<>(List.of(
                 "nsenter",
@@ -87,7 +91,7 @@ class ImageTest {
     }
 
     @Test
-    void aNodeServesKcatFromAReadOnlyContainerAndKeepsWhatItHas() {
+    void aNodeServesKcatFromAReadOnlyContainerAndRetainsItsRecords() {
         run("served", ONLY_WITH_THE_CACHE);
         containers().awaitHealthy("served");
         assertThat(docker("exec", "served", "id", "-u")).isEqualTo("10001");
@@ -97,13 +101,13 @@ class ImageTest {
         kcat("served", "one\ntwo\n", "-P", "-z", "zstd");
         assertThat(kcat("served", "", "-C", "-e", "-q")).isEqualTo("one\ntwo\n");
 
-        // SIGTERM reaches the node itself, which hands over and says so by its exit code.
+        // The container exits with 0 after a controlled shutdown.
         docker("stop", "--time=300", "served");
-        assertThat(docker("inspect", "--format={{.State.ExitCode}}", "served")).isEqualTo("143");
+        assertThat(docker("inspect", "--format={{.State.ExitCode}}", "served")).isEqualTo("0");
         docker("start", "served");
         containers().awaitHealthy("served");
         assertThat(kcat("served", "", "-C", "-e", "-q")).isEqualTo("one\ntwo\n");
-        // The engine gives it only seconds when it ends, and leaves behind what takes longer.
+        // A stopping engine waits only seconds for its containers, and leaves slower ones running.
         docker("stop", "--time=300", "served");
     }
 
@@ -112,12 +116,12 @@ class ImageTest {
     }
 
     @Test
-    void aCacheThatIsRefusedWouldEndTheNode() {
+    void aRejectedCacheStopsTheNodeWithJavasExitCode() {
         run("refused", ONLY_WITH_THE_CACHE + " -XX:-UseCompressedOops");
         assertThat(docker("wait", "refused")).isEqualTo("1");
     }
 
-    /** What a new version or a new setting does to a cluster. How long each node was not ready is printed. */
+    /** A rolling restart. Prints how long each node was not ready. */
     @Test
     void nodesAreReplacedInTurnAndNoClientNotices() throws Exception {
         List<Integer> ports = FreePorts.take(3 * NODES);
@@ -140,12 +144,49 @@ class ImageTest {
                             "node %d was not ready for %d ms%n", node, (System.nanoTime() - begin) / 1_000_000);
                     load.awaitProgress();
                 }
-                System.out.printf("%d records, none lost or doubled, and no operation failed%n", load.finish());
+                System.out.println(load.finish());
             }
         } finally {
             for (int node = 0; node < NODES; node++) {
                 docker("rm", "--force", "replaced-" + node);
             }
+        }
+    }
+
+    /**
+     * The whole heap is resident from the start, and large requests fill the direct buffers. Prints the peak memory and the threads.
+     * The JVM option simulates a machine with 64 CPUs.
+     */
+    @ParameterizedTest
+    @CsvSource({"'', 2", "-XX:ActiveProcessorCount=64, 64"})
+    void aNodeUnderLoadStaysWithinOneGibibyte(String javaOption, int processors) throws Exception {
+        List<Integer> ports = FreePorts.take(3);
+        try (PostgresServer postgres = PostgresServer.start(Machine.freshDirectory("memory"))) {
+            List<String> options = new ArrayList<>(member(0, ports, postgres.access()));
+            options.addAll(List.of(
+                    "--memory-swap=1g",
+                    "--env=ROWLOCK_BROKER_MIN_INSYNC_REPLICAS=1",
+                    "--env=CPU_REQUEST=1",
+                    "--env=JDK_JAVA_OPTIONS=-XX:InitialRAMPercentage=40 -XX:+AlwaysPreTouch " + javaOption));
+            containers().run("memory", options);
+            containers().awaitHealthy("memory");
+            LargeRequests.send(ports.get(0), 500, 1);
+            LargeRequests.send(ports.get(0), 100, 8);
+            LargeRequests.send(ports.get(0), 8, 99);
+            containers().assertRuns("memory");
+
+            String java = docker("top", "memory", "-o", "pid,comm").replaceAll("(?s).*\\n(\\d+) +java.*", "$1");
+            assertThat(Files.readString(Path.of("/proc", java, "cmdline")))
+                    .contains("-XX:MaxDirectMemorySize=" + (1L << 30) * 30 / 100);
+            assertThat(Machine.get(ports.get(2), "/q/metrics").body())
+                    .contains("system_cpu_count " + processors + ".0");
+            System.out.println(processors + " CPUs: "
+                    + Files.readAllLines(Path.of("/proc", java, "status")).stream()
+                            .filter(line -> line.matches("(VmHWM|Threads):.*"))
+                            .toList());
+        } finally {
+            docker("rm", "--force", "memory");
+            docker("volume", "rm", "memory");
         }
     }
 
@@ -159,7 +200,7 @@ class ImageTest {
                 });
     }
 
-    /** A node of several, in this machine's own network, and there on loopback alone. */
+    /** The options for a node of a cluster on this machine's loopback interface. */
     private static List<String> member(int node, List<Integer> ports, PostgresAccess postgres) {
         Map<String, String> environment = Map.ofEntries(
                 Map.entry("ROWLOCK_NODE_ID", Integer.toString(node)),

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Probe;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
@@ -31,25 +34,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What stands in {@code kubernetes/}: as a cluster would take it, and as the node understands it. */
+/** Validates the Kustomize overlays against Kubernetes' models, and starts a node with a pod's environment. */
 class KubernetesTest {
     private static final Path OVERLAYS = ProjectLayout.root().resolve("kubernetes/overlays");
 
     @BeforeAll
-    static void kustomizeIsThere() {
+    static void needsPrograms() {
         Machine.needs("kubectl", "kubernetes-client");
         Machine.needs("kcat", "kcat");
     }
 
     private static List<Path> overlays() throws IOException {
         try (Stream<Path> all = Files.list(OVERLAYS)) {
-            return Stream.concat(all.sorted(), Stream.of(withAccessFromOutside()))
-                    .toList();
+            return Stream.concat(all.sorted(), Stream.of(withExternalAccess())).toList();
         }
     }
 
-    /** Production as somebody would extend it in a repository of their own. */
-    private static Path withAccessFromOutside() throws IOException {
+    /** A user's overlay on top of {@code production}. */
+    private static Path withExternalAccess() throws IOException {
         Path own = Files.createDirectories(ProjectLayout.root().resolve("src/harness/deployment/target/overlay"));
         Files.writeString(own.resolve("kustomization.yaml"), """
                 apiVersion: kustomize.config.k8s.io/v1beta1
@@ -70,7 +72,7 @@ class KubernetesTest {
 
     @ParameterizedTest
     @MethodSource("overlays")
-    void aClusterTakesEveryDocument(Path overlay) throws IOException {
+    void everyDocumentIsValid(Path overlay) throws IOException {
         Manifests manifests = Manifests.of(overlay);
         for (JsonObject document : manifests.documents()) {
             Manifests.check(document);
@@ -82,7 +84,7 @@ class KubernetesTest {
                 .extracting(service -> service.getMetadata().getName())
                 .contains("rowlock", nodes.getSpec().getServiceName());
         for (V1Service service : manifests.services()) {
-            if (!service.getMetadata().getName().equals("rowlock-db")) {
+            if (!service.getMetadata().getName().startsWith("rowlock-db")) {
                 assertLeadsTo(nodes, service);
             }
         }
@@ -105,10 +107,26 @@ class KubernetesTest {
         }
     }
 
+    /** Kubernetes rejects a change to these fields, so they must stay as they were released. */
+    @ParameterizedTest
+    @MethodSource("overlays")
+    void immutableFieldsAreThoseOfTheRelease(Path overlay) {
+        V1StatefulSetSpec spec = Manifests.of(overlay).nodes().getSpec();
+        assertThat(spec.getServiceName()).isEqualTo("rowlock-nodes");
+        assertThat(spec.getPodManagementPolicy()).isEqualTo("Parallel");
+        assertThat(spec.getSelector().getMatchLabels())
+                .isEqualTo(Map.of("app.kubernetes.io/name", "rowlock", "app.kubernetes.io/component", "node"));
+        assertThat(spec.getVolumeClaimTemplates())
+                .containsExactly(JSON.getGson().fromJson("""
+                        {"metadata": {"name": "data"},
+                         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}}}
+                        """, V1PersistentVolumeClaim.class));
+    }
+
     /** As docs/manage/monitoring.md describes. */
     @Test
-    void theLabelThatPrometheusAsksForReachesAllThatItIsToTake() throws IOException {
-        List<JsonObject> forPrometheus = Manifests.of(withAccessFromOutside()).documents().stream()
+    void anOverlaysLabelReachesAllResourcesForPrometheus() throws IOException {
+        List<JsonObject> forPrometheus = Manifests.of(withExternalAccess()).documents().stream()
                 .filter(document -> Manifests.kind(document).startsWith("monitoring.coreos.com/"))
                 .toList();
         assertThat(forPrometheus)
@@ -121,11 +139,11 @@ class KubernetesTest {
     }
 
     @Test
-    void whatAClusterWouldRefuseIsFound() throws IOException {
+    void invalidDocumentsAreRejected() throws IOException {
         for (JsonObject document :
                 Manifests.of(OVERLAYS.resolve("production-cloudnative-pg")).documents()) {
             JsonObject unknown = document.deepCopy();
-            unknown.getAsJsonObject("spec").addProperty("replicsa", "3");
+            (unknown.has("spec") ? unknown.getAsJsonObject("spec") : unknown).addProperty("replicsa", "3");
             assertThatThrownBy(() -> Manifests.check(unknown))
                     .as(Manifests.kind(document))
                     .hasMessageContaining("replicsa");
@@ -143,24 +161,24 @@ class KubernetesTest {
     }
 
     @Test
-    void aNodeUnderstandsItsEnvironmentAndAnswersItsProbes() throws Exception {
-        Manifests manifests = Manifests.of(withAccessFromOutside());
+    void aNodeAcceptsItsEnvironmentAndPassesItsProbes() throws Exception {
+        Manifests manifests = Manifests.of(withExternalAccess());
         V1StatefulSet nodes = manifests.nodes();
         Path home = Machine.freshDirectory("kubernetes-pod");
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
                 ContainerNode pod = new ContainerNode(
-                        home.resolve("node"), PodEnvironment.of(nodes, 0, "zone-a", secrets(postgres)))) {
+                        home.resolve("node"), PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres)))) {
             pod.start();
             V1Container container = Manifests.container(nodes);
             for (V1Probe probe :
                     List.of(container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())) {
                 String path = probe.getHttpGet().getPath();
-                Wait.await(path + " is answered")
+                Wait.await(path + " passes")
                         .atMost(Machine.PATIENCE)
                         .pollInterval(Machine.PAUSE)
                         .until(() -> Machine.isUp(pod.httpPort(), path));
             }
-            // It is ready before it says so.
+            // The node is ready before it logs that.
             Wait.await("it is node 0")
                     .atMost(Machine.PATIENCE)
                     .pollInterval(Machine.PAUSE)
@@ -170,7 +188,11 @@ class KubernetesTest {
             assertThat(CommandResult.of(List.of("kcat", "-m", "60", "-b", pod.bootstrap(), "-L"), "")
                             .expectSuccess()
                             .out())
-                    .contains("broker 0 at " + namesFromOutside(manifests).get("rowlock-0") + ":9094");
+                    .contains("broker 0 at " + externalNames(manifests).get("rowlock-0") + ":9094");
+            assertThat(CommandResult.of(List.of("kcat", "-m", "60", "-b", pod.internalBootstrap(), "-L"), "")
+                            .expectSuccess()
+                            .out())
+                    .contains("broker 0 at rowlock-0.logs.svc:");
             assertThat(rack(postgres.access())).isEqualTo("zone-a");
         }
     }
@@ -184,12 +206,12 @@ class KubernetesTest {
         }
     }
 
-    /** What the name servers are asked to lead to each pod. */
-    private static Map<String, String> namesFromOutside(Manifests manifests) {
+    /** The external DNS name of each pod. */
+    private static Map<String, String> externalNames(Manifests manifests) {
         Map<String, String> names = new HashMap<>();
         for (V1Service service : manifests.services()) {
             String pod = service.getSpec().getSelector().get("statefulset.kubernetes.io/pod-name");
-            if (pod != null) {
+            if ("LoadBalancer".equals(service.getSpec().getType())) {
                 names.put(pod, service.getMetadata().getAnnotations().get("external-dns.alpha.kubernetes.io/hostname"));
             }
         }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What these tests ask of the machine that they run on. */
+/** Programs, directories and ports of the machine that runs the tests. */
 final class Machine {
     /** Timeout of waits for containers and nodes, which start slowly on a loaded machine. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -25,7 +25,7 @@ final class Machine {
     /** Poll interval of waits that run a command or send a request. */
     static final Duration PAUSE = Duration.ofMillis(100);
 
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private Machine() {}
@@ -36,10 +36,15 @@ final class Machine {
                 == 0;
     }
 
-    /** Skips the test where the program is not there; on CI it fails instead. {@code debian} is the package that has it. */
+    /** Skips the test if the program is missing, or fails it in CI. {@code debian} is the program's package. */
     static void needs(String program, String debian) {
+        needsInstalledBy(program, "apt-get install " + debian);
+    }
+
+    /** Like {@link #needs}, for a program that another command installs. */
+    static void needsInstalledBy(String program, String command) {
         boolean found = has(program);
-        String missing = program + " is not there (Debian: apt-get install " + debian + ")";
+        String missing = program + " is not on the PATH. Install it with: " + command;
         if ("true".equals(System.getenv("CI"))) {
             assertThat(found).as(missing).isTrue();
         }
@@ -48,8 +53,9 @@ final class Machine {
 
     /** An empty directory below {@code target}. */
     static Path freshDirectory(String name) {
-        Path directory =
-                ProjectLayout.root().resolve("src/harness/deployment/target/tests").resolve(name);
+        Path directory = ProjectLayout.root()
+                .resolve("src/harness/deployment/target/tests")
+                .resolve(name);
         ServerProcess.deleteTree(directory);
         try {
             return Files.createDirectories(directory);
@@ -58,13 +64,18 @@ final class Machine {
         }
     }
 
-    /** Whether an HTTP request to this port of the machine is answered with 200. */
-    static boolean isUp(int port, String path) {
+    /** Sends an HTTP request to a loopback port. */
+    static HttpResponse<String> get(int port, String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(ANSWER_LIMIT)
+                .timeout(RESPONSE_TIMEOUT)
                 .build();
+        return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Whether an HTTP request to this loopback port returns 200. */
+    static boolean isUp(int port, String path) {
         try {
-            return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+            return get(port, path).statusCode() == 200;
         } catch (IOException e) {
             return false;
         } catch (InterruptedException e) {

@@ -3,9 +3,11 @@ package io.rowlock.deployment;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.rowlock.systemtest.process.CommandResult;
@@ -18,10 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.yaml.snakeyaml.Yaml;
 
-/** What kustomize makes of one directory: the documents that would be sent to a cluster. */
+/** The documents that Kustomize or Helm would send to a cluster. */
 record Manifests(List<JsonObject> documents) {
 
-    /** What a cluster would say of a document. */
+    /** Validates a document of one kind. */
     private interface Rule {
         void check(JsonElement document) throws IOException;
     }
@@ -29,6 +31,8 @@ record Manifests(List<JsonObject> documents) {
     private static final Map<String, Rule> RULES = new LinkedHashMap<>();
 
     static {
+        rule("v1/ConfigMap", V1ConfigMap.class, V1ConfigMap::validateJsonElement);
+        rule("v1/Secret", V1Secret.class, V1Secret::validateJsonElement);
         rule("v1/Service", V1Service.class, V1Service::validateJsonElement);
         rule("apps/v1/StatefulSet", V1StatefulSet.class, V1StatefulSet::validateJsonElement);
         rule("policy/v1/PodDisruptionBudget", V1PodDisruptionBudget.class, V1PodDisruptionBudget::validateJsonElement);
@@ -39,15 +43,19 @@ record Manifests(List<JsonObject> documents) {
     private static void rule(String kind, Class<?> model, Rule fields) {
         RULES.put(kind, document -> {
             fields.check(document);
-            // Types of values show only when they are read.
+            // Only deserialization checks the types of values.
             Objects.requireNonNull(JSON.getGson().fromJson(document, model));
         });
     }
 
+    /** Builds a Kustomize overlay. */
     static Manifests of(Path directory) {
-        String text = CommandResult.of(List.of("kubectl", "kustomize", directory.toString()), "")
+        return parse(CommandResult.of(List.of("kubectl", "kustomize", directory.toString()), "")
                 .expectSuccess()
-                .out();
+                .out());
+    }
+
+    static Manifests parse(String text) {
         List<JsonObject> documents = new ArrayList<>();
         for (Object document : new Yaml().loadAll(text)) {
             documents.add(JSON.getGson().toJsonTree(document).getAsJsonObject());
@@ -61,16 +69,16 @@ record Manifests(List<JsonObject> documents) {
                 + document.get("kind").getAsString();
     }
 
-    /** Fails with what is wrong with a document, as a cluster would refuse it. */
+    /** Fails if a document has an unknown field, a value of the wrong type, or lacks a required field. */
     static void check(JsonObject document) throws IOException {
         Rule rule = RULES.get(kind(document));
         if (rule == null) {
-            throw new IllegalArgumentException("nothing is known of a " + kind(document));
+            throw new IllegalArgumentException("No validation rule for " + kind(document));
         }
         rule.check(document);
     }
 
-    /** Those of one kind, read. */
+    /** The documents of one kind. */
     <T> List<T> all(String kind, Class<T> model) {
         return documents.stream()
                 .filter(document -> kind(document).equals(kind))
@@ -78,7 +86,7 @@ record Manifests(List<JsonObject> documents) {
                 .toList();
     }
 
-    /** The nodes. */
+    /** The StatefulSet of the nodes. */
     V1StatefulSet nodes() {
         return all("apps/v1/StatefulSet", V1StatefulSet.class).stream()
                 .filter(set -> "rowlock".equals(set.getMetadata().getName()))
@@ -86,7 +94,7 @@ record Manifests(List<JsonObject> documents) {
                 .orElseThrow();
     }
 
-    /** The one that runs the node. */
+    /** The node's container. */
     static V1Container container(V1StatefulSet nodes) {
         return nodes.getSpec().getTemplate().getSpec().getContainers().get(0);
     }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Containers of the node's image as the documentation has them run: they may write to their volume and to {@code /tmp} alone. The volume has the name of its
- * container, and outlives it.
+ * Runs the node's image as the documentation describes, with a read-only root. A container's volume has the container's name, and
+ * outlives it.
  */
 final class NodeContainers {
     private final DockerEngine engine;
@@ -20,7 +20,7 @@ final class NodeContainers {
         this.image = image;
     }
 
-    /** Starts one, and returns at once; {@code options} are those of {@code docker run}. */
+    /** Starts a container, and returns at once; {@code options} are those of {@code docker run}. */
     void run(String name, List<String> options) {
         List<String> line = new ArrayList<>(List.of(
                 "run",
@@ -37,21 +37,21 @@ final class NodeContainers {
         engine.docker(line.toArray(String[]::new));
     }
 
-    /** As Kubernetes replaces a pod: ends the container in order, and starts another one on the same volume. */
+    /** Stops the container, and starts another on the same volume, as Kubernetes replaces a pod. */
     void replace(String name, List<String> options) {
         engine.docker("stop", "--time=120", name);
         engine.docker("rm", name);
         run(name, options);
     }
 
-    /** What {@code docker inspect} says; fails with the node's output if it has ended. */
+    /** Fails with the node's output if the container has exited. */
     void assertRuns(String name) {
         assertThat(engine.docker("inspect", "--format={{.State.Status}}", name))
                 .as(() -> engine.docker("logs", name))
                 .isEqualTo("running");
     }
 
-    /** Returns when the image's own check says so. */
+    /** Waits until the image's health check passes. */
     void awaitHealthy(String name) {
         Wait.await(name + " is healthy")
                 .atMost(Machine.PATIENCE)

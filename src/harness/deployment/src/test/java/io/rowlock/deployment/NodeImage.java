@@ -13,9 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 
-/** {@code docker/Dockerfile} as it stands, on a base image made of this machine's own Java. */
+/** Builds {@code docker/Dockerfile} on a base image made from this machine's Java. */
 public final class NodeImage {
-    /** What the image is called. */
     public static final String NAME = "rowlock-test/node";
 
     private static final String BASE = "rowlock-test/java";
@@ -24,8 +23,7 @@ public final class NodeImage {
     private NodeImage() {}
 
     /**
-     * An engine that has the image. Takes two minutes, or seconds where nothing has changed since another module's tests built it. Where it
-     * cannot be had, the test is skipped and says why.
+     * Returns an engine that has the image, or skips the test. Takes 2 minutes, or seconds if the layers are cached.
      */
     public static DockerEngine build() {
         Optional<Path> java = ImageJava.home();
@@ -51,7 +49,7 @@ public final class NodeImage {
                 root.resolve("src/harness/testkit/src/main/docker/java-base"),
                 List.of(java.toString()),
                 List.of("ENV PATH=/opt/java/openjdk/bin:/usr/sbin:/usr/bin"));
-        // Not by the engine's own method, which has no patience for what a slow machine makes of two minutes.
+        // The timeout of DockerEngine.docker is too short for this build on a slow machine.
         List<String> command = List.of(
                 "env",
                 "DOCKER_BUILDKIT=0",

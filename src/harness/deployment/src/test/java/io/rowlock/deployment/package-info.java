@@ -1,4 +1,4 @@
-/** How Rowlock is deployed, tried as far as one machine allows. */
+/** Tests of the container image, the Compose file, the Helm chart and the Kustomize overlays. */
 @NullMarked
 package io.rowlock.deployment;
 

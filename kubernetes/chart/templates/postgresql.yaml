@@ -1,9 +1,22 @@
+{{- if eq .Values.postgresql.mode "bundled" }}
 apiVersion: v1
 kind: Service
 metadata:
   name: rowlock-db
 spec:
   clusterIP: None
+  selector:
+    app.kubernetes.io/name: rowlock-db
+  ports:
+    - name: postgresql
+      port: 5432
+---
+# The address that the nodes use. It outlives the pod, so cached DNS records stay valid.
+apiVersion: v1
+kind: Service
+metadata:
+  name: rowlock-db-primary
+spec:
   selector:
     app.kubernetes.io/name: rowlock-db
   ports:
@@ -37,25 +50,16 @@ spec:
           type: RuntimeDefault
       containers:
         - name: postgresql
-          image: postgres:17
+          image: {{ .Values.postgresql.bundled.image }}
           env:
             - name: PGDATA
               value: /var/lib/postgresql/data/pgdata
             - name: POSTGRES_DB
-              valueFrom:
-                secretKeyRef:
-                  name: rowlock-db-app
-                  key: dbname
+              {{- include "rowlock.fromSecret" (list . "dbname") | nindent 14 }}
             - name: POSTGRES_USER
-              valueFrom:
-                secretKeyRef:
-                  name: rowlock-db-app
-                  key: username
+              {{- include "rowlock.fromSecret" (list . "username") | nindent 14 }}
             - name: POSTGRES_PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  name: rowlock-db-app
-                  key: password
+              {{- include "rowlock.fromSecret" (list . "password") | nindent 14 }}
           ports:
             - name: postgresql
               containerPort: 5432
@@ -66,17 +70,9 @@ spec:
                 - --host=127.0.0.1
             periodSeconds: 5
           resources:
-            requests:
-              cpu: 250m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
+            {{- toYaml .Values.postgresql.bundled.resources | nindent 12 }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
+            {{- include "rowlock.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/postgresql/data
@@ -89,11 +85,5 @@ spec:
           emptyDir:
             sizeLimit: 64Mi
   volumeClaimTemplates:
-    - metadata:
-        name: data
-      spec:
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 5Gi
+    {{- include "rowlock.claim" .Values.postgresql.bundled.storage | nindent 4 }}
+{{- end }}

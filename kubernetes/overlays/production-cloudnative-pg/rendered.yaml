@@ -1,15 +1,19 @@
+# Rendered by kubernetes/render from the chart and values.yaml.
+---
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
   name: rowlock-db
+  annotations:
+    # Deleting a Cluster deletes its volumes, so "helm uninstall" leaves it.
+    helm.sh/resource-policy: keep
 spec:
-  instances: 3
   bootstrap:
     initdb:
       database: rowlock
       owner: rowlock
+  instances: 3
   postgresql:
-    # Metadata and committed offsets that a standby does not have are lost when it takes over.
     synchronous:
       method: any
       number: 1

@@ -1,3 +1,5 @@
+# Rendered by kubernetes/render from the chart and values.yaml.
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8,17 +10,12 @@ spec:
       containers:
         - name: rowlock
           env:
-            # Again, because variables that patches add come first, and may only refer to those before them.
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
             - name: ROWLOCK_LISTENERS_EXTERNAL_HOST
               value: 0.0.0.0
             - name: ROWLOCK_LISTENERS_EXTERNAL_PORT
               value: "9094"
             - name: ROWLOCK_LISTENERS_EXTERNAL_ADVERTISED_HOST
-              value: $(POD_NAME).kafka.example.com
+              value: ${POD_NAME}.kafka.example.com
           ports:
             - name: external
               containerPort: 9094

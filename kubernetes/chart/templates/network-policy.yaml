@@ -1,17 +1,18 @@
-# There is no authentication yet: what is not let in here is not let in.
+{{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: rowlock
+  labels:
+    {{- include "rowlock.labels" . | nindent 4 }}
 spec:
   podSelector:
     matchLabels:
-      app.kubernetes.io/name: rowlock
-      app.kubernetes.io/component: node
+      {{- include "rowlock.nodeLabels" . | nindent 6 }}
   policyTypes:
     - Ingress
   ingress:
-    # Clients: all pods of this namespace, and of those labelled rowlock-clients=allowed.
+    # Clients: the pods of this namespace, and of namespaces with the label rowlock-clients=allowed.
     - from:
         - podSelector: {}
         - namespaceSelector:
@@ -22,15 +23,15 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              app.kubernetes.io/name: rowlock
-              app.kubernetes.io/component: node
+              {{- include "rowlock.nodeLabels" . | nindent 14 }}
       ports:
         - port: peer
-    # Health and metrics, which change nothing.
+    # Health checks and metrics.
     - from:
         - podSelector: {}
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: monitoring
+              kubernetes.io/metadata.name: {{ .Values.networkPolicy.monitoringNamespace }}
       ports:
         - port: http
+{{- end }}

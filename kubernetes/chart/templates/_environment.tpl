@@ -1,0 +1,101 @@
+{{/* The variables of a node. Kubernetes expands $(NAME) from earlier variables, and the node expands ${NAME:default}. */}}
+{{- define "rowlock.environment" -}}
+- name: POD_NAME
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.name
+- name: POD_NAMESPACE
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.namespace
+- name: POD_IP
+  valueFrom:
+    fieldRef:
+      fieldPath: status.podIP
+# The image sizes the thread pools by this number instead of the machine's CPU count.
+- name: CPU_REQUEST
+  valueFrom:
+    resourceFieldRef:
+      resource: requests.cpu
+- name: ROWLOCK_NODE_ID
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+# Kubernetes 1.35 copies this label from the machine to the pod. On older versions the node has no rack.
+- name: ROWLOCK_RACK
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.labels['topology.kubernetes.io/zone']
+# The node's own Service, whose IP address outlives the pod. A node without one uses its pod's DNS name.
+- name: ROWLOCK_LISTENERS_CLIENT_ADVERTISED_HOST
+  value: ${SERVICE_OF_NODE_$(ROWLOCK_NODE_ID):$(POD_NAME).rowlock-nodes}.$(POD_NAMESPACE).svc
+# Other nodes read this address from PostgreSQL, so replication does not depend on DNS.
+- name: ROWLOCK_LISTENERS_PEER_ADVERTISED_HOST
+  value: $(POD_IP)
+{{- if ne .Values.postgresql.mode "embedded" }}
+{{ include "rowlock.postgresqlEnvironment" . }}
+{{- end }}
+{{- if .Values.external.enabled }}
+{{ include "rowlock.externalEnvironment" . }}
+{{- end }}
+{{ include "rowlock.settingsEnvironment" . }}
+{{- with .Values.env }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "rowlock.postgresqlEnvironment" -}}
+- name: POSTGRESQL_HOST
+  {{- if eq .Values.postgresql.mode "bundled" }}
+  value: rowlock-db-primary
+  {{- else }}
+  {{- include "rowlock.fromSecret" (list . "host") | nindent 2 }}
+  {{- end }}
+- name: POSTGRESQL_PORT
+  {{- include "rowlock.fromSecret" (list . "port") | nindent 2 }}
+- name: POSTGRESQL_DATABASE
+  {{- include "rowlock.fromSecret" (list . "dbname") | nindent 2 }}
+- name: QUARKUS_DATASOURCE_JDBC_URL
+  value: jdbc:postgresql://$(POSTGRESQL_HOST):$(POSTGRESQL_PORT)/$(POSTGRESQL_DATABASE){{ with .Values.postgresql.parameters }}?{{ . }}{{ end }}
+- name: QUARKUS_DATASOURCE_USERNAME
+  {{- include "rowlock.fromSecret" (list . "username") | nindent 2 }}
+- name: QUARKUS_DATASOURCE_PASSWORD
+  {{- include "rowlock.fromSecret" (list . "password") | nindent 2 }}
+{{- end }}
+
+{{/* The node expands POD_NAME here, because a Kustomize patch puts these variables before all others. */}}
+{{- define "rowlock.externalEnvironment" -}}
+- name: ROWLOCK_LISTENERS_EXTERNAL_HOST
+  value: 0.0.0.0
+- name: ROWLOCK_LISTENERS_EXTERNAL_PORT
+  value: "9094"
+- name: ROWLOCK_LISTENERS_EXTERNAL_ADVERTISED_HOST
+  value: ${POD_NAME}.{{ required "Set external.domain to the DNS domain of the load balancers" .Values.external.domain }}
+{{- end }}
+
+{{- define "rowlock.externalPort" -}}
+- name: external
+  containerPort: 9094
+{{- end }}
+
+{{/*
+The value "settings" over the chart's defaults.
+- The data directory is not the volume's root, where some file systems have a directory lost+found.
+- The start timeout is longer than a PostgreSQL failover, because Kubernetes restarts a failed container with a growing delay.
+*/}}
+{{- define "rowlock.settingsEnvironment" -}}
+{{- $settings := dict "rowlock.data-dir" "/var/lib/rowlock/data" "rowlock.database.start-timeout" "5m" }}
+{{- $nodes := int .Values.nodes }}
+{{- if gt $nodes 1 }}
+{{- $_ := set $settings "rowlock.broker.default.replication.factor" (min $nodes 3) }}
+{{- end }}
+{{- if gt $nodes 2 }}
+{{- $_ := set $settings "rowlock.broker.min.insync.replicas" 2 }}
+{{- end }}
+{{- $variables := list }}
+{{- range $name, $value := mergeOverwrite $settings .Values.settings }}
+{{- $variable := regexReplaceAll "[^A-Z0-9]" (upper $name) "_" }}
+{{- $variables = append $variables (dict "name" $variable "value" (include "rowlock.text" $value)) }}
+{{- end }}
+{{- toYaml $variables }}
+{{- end }}

@@ -1,0 +1,150 @@
+{{- $several := gt (int .Values.nodes) 1 }}
+{{- if and $several (eq .Values.postgresql.mode "embedded") }}
+{{- fail (printf "postgresql.mode=embedded supports 1 node, but nodes is %v. Set nodes=1, or choose another mode." .Values.nodes) }}
+{{- end }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rowlock
+  labels:
+    {{- include "rowlock.labels" . | nindent 4 }}
+spec:
+  serviceName: rowlock-nodes
+  replicas: {{ .Values.nodes }}
+  # After a full outage, a node needs the others to become ready.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      {{- include "rowlock.nodeLabels" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "rowlock.nodeLabels" . | nindent 8 }}
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with .Values.podAnnotations }}
+      annotations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      # Service links such as ROWLOCK_PORT would look like settings.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ . }}
+        {{- end }}
+      {{- end }}
+      {{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
+      {{- with get $.Values $field }}
+      {{- dict $field . | toYaml | nindent 6 }}
+      {{- end }}
+      {{- end }}
+      {{- if $several }}
+      affinity:
+        podAntiAffinity:
+          {{- if eq .Values.antiAffinity "required" }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  {{- include "rowlock.nodeLabels" . | nindent 18 }}
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{- include "rowlock.nodeLabels" . | nindent 20 }}
+          {{- end }}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              {{- include "rowlock.nodeLabels" . | nindent 14 }}
+      {{- end }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        # "Always" would change the permissions of every file at each start.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: rowlock
+          image: {{ .Values.image.repository }}:{{ include "rowlock.text" .Values.image.tag }}
+          envFrom:
+            - configMapRef:
+                name: rowlock-services
+          env:
+            {{- include "rowlock.environment" . | nindent 12 }}
+          ports:
+            - name: client
+              containerPort: 9092
+            - name: peer
+              containerPort: 9093
+            - name: http
+              containerPort: 8080
+            {{- if .Values.external.enabled }}
+            {{- include "rowlock.externalPort" . | nindent 12 }}
+            {{- end }}
+          # Allows 10 minutes for PostgreSQL to become available and for log recovery.
+          startupProbe:
+            httpGet:
+              path: /q/health/started
+              port: http
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 300
+          livenessProbe:
+            httpGet:
+              path: /q/health/live
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # A rolling update stops the next node once this one has caught up.
+          readinessProbe:
+            httpGet:
+              path: /q/health/ready
+              port: http
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 5
+          lifecycle:
+            # Lets the bootstrap Service route new clients elsewhere before the node stops.
+            preStop:
+              sleep:
+                seconds: 5
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          securityContext:
+            {{- include "rowlock.containerSecurity" . | nindent 12 }}
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/rowlock
+            - name: tmp
+              mountPath: /tmp
+            {{- with .Values.volumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      volumes:
+        - name: tmp
+          emptyDir:
+            sizeLimit: 256Mi
+        {{- with .Values.volumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+  volumeClaimTemplates:
+    {{- include "rowlock.claim" .Values.storage | nindent 4 }}
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain

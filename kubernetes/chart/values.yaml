@@ -1,0 +1,108 @@
+# docs/deploy/kubernetes.md is the guide. Resource names are fixed, so a namespace holds one cluster.
+
+# No image is published. Build docker/Dockerfile, and push it to your registry.
+image:
+  repository: rowlock
+  tag: latest
+  pullSecrets: []
+
+# The pod rowlock-0 is node 0. Drain a node before you lower this number.
+nodes: 3
+
+# Settings by their names in docs/reference/configuration.md, such as "rowlock.broker.num.partitions: 6".
+# By default, new topics get a replica on each node, up to 3. From 3 nodes on, min.insync.replicas is 2.
+settings: {}
+
+# More variables, volumes and mounts for the nodes, in Kubernetes' syntax. Examples are JDK_JAVA_OPTIONS and a CA certificate.
+env: []
+volumes: []
+volumeMounts: []
+
+# The memory limit sizes the heap and the direct buffers, and the rest is page cache. The CPU request sizes the thread pools.
+# Set no CPU limit, because throttling delays lease renewals.
+resources:
+  requests:
+    cpu: 500m
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+
+# Each node's volume. Kubernetes rejects a change after the installation.
+storage:
+  size: 10Gi
+  # Empty means the cluster's default class.
+  className: ""
+
+# Whether the nodes run on separate machines: "preferred" or "required".
+antiAffinity: preferred
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podLabels: {}
+podAnnotations: {}
+
+# The time for a controlled shutdown, after which Kubernetes kills the node.
+terminationGracePeriodSeconds: 120
+
+postgresql:
+  # bundled:        one server without a standby, in its own pod
+  # existing:       your own server, which the secret names
+  # cloudnative-pg: a primary and standbys, run by the CloudNativePG operator, which also creates the secret
+  # embedded:       inside the node's container and on its volume; only with "nodes: 1"
+  mode: bundled
+  # A secret with the keys host, port, dbname, username and password. CloudNativePG always uses this default name.
+  secret: rowlock-db-app
+  # The query string of the JDBC URL, such as sslmode=require.
+  parameters: ""
+  bundled:
+    # Creates the secret with a random password. Turn this off if your tool renders the chart without access to the cluster,
+    # as Argo CD does, because each rendering would then change the password.
+    createSecret: true
+    image: postgres:17
+    storage:
+      size: 5Gi
+      className: ""
+    resources:
+      requests:
+        cpu: 250m
+        memory: 512Mi
+      limits:
+        memory: 512Mi
+  # The spec of CloudNativePG's Cluster. Any of its fields can be added, such as those for backups.
+  cloudNativePg:
+    instances: 3
+    bootstrap:
+      initdb:
+        database: rowlock
+        owner: rowlock
+    postgresql:
+      # Without a synchronous standby, a failover can lose metadata and committed offsets.
+      synchronous:
+        method: any
+        number: 1
+    storage:
+      size: 20Gi
+
+# A load balancer for each node, for clients outside Kubernetes. Every client that reaches one has full access.
+external:
+  enabled: false
+  # Required. Node 0 advertises rowlock-0.<domain>:9094. external-dns creates these names, or you do.
+  domain: ""
+  # The client addresses that the load balancers admit.
+  sourceRanges:
+    - 10.0.0.0/8
+  # Required with networkPolicy.enabled. The cluster's pod addresses, which the policy blocks from the external port.
+  podRanges: []
+  # For each load balancer's Service.
+  annotations: {}
+
+networkPolicy:
+  enabled: true
+  # Prometheus may scrape the nodes from this namespace.
+  monitoringNamespace: monitoring
+
+# A ServiceMonitor and a PrometheusRule for the Prometheus operator.
+monitoring:
+  enabled: false
+  # kube-prometheus-stack ignores both unless they have the label "release: <its release name>".
+  labels: {}

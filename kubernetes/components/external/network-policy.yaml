@@ -1,5 +1,0 @@
-- op: add
-  path: /spec/ingress/-
-  value:
-    ports:
-      - port: external

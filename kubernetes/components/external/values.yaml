@@ -1,0 +1,5 @@
+external:
+  enabled: true
+  domain: kafka.example.com
+  podRanges:
+    - 10.244.0.0/16

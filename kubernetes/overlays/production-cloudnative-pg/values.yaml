@@ -1,0 +1,2 @@
+postgresql:
+  mode: cloudnative-pg

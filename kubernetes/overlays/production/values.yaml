@@ -1,0 +1,9 @@
+antiAffinity: required
+postgresql:
+  mode: existing
+resources:
+  requests:
+    cpu: "2"
+    memory: 8Gi
+  limits:
+    memory: 8Gi

@@ -1,0 +1,9 @@
+nodes: 1
+postgresql:
+  mode: embedded
+# The embedded PostgreSQL shares the container's memory.
+resources:
+  requests:
+    memory: 2Gi
+  limits:
+    memory: 2Gi

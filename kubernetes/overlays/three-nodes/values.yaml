@@ -1,0 +1,3 @@
+postgresql:
+  bundled:
+    createSecret: false

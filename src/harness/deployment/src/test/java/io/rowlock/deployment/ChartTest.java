@@ -1,0 +1,149 @@
+package io.rowlock.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1NetworkPolicy;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.testkit.project.ProjectLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Renders the Helm chart, and checks that the overlays were rendered from its current version. */
+class ChartTest {
+    private static final Path KUBERNETES = ProjectLayout.root().resolve("kubernetes");
+    private static final Map<String, String> SECRET =
+            Map.of("host", "db", "port", "5432", "dbname", "logs", "username", "user", "password", "secret");
+
+    @BeforeAll
+    static void needsHelm() {
+        Machine.needsInstalledBy("helm", "micromamba create -p DIRECTORY -c conda-forge kubernetes-helm");
+    }
+
+    private static CommandResult helm(String values) {
+        String chart = KUBERNETES.resolve("chart").toString();
+        return CommandResult.of(
+                List.of("helm", "template", "rowlock", chart, "--kube-version=1.30.0", "--values=-"), values);
+    }
+
+    private static Manifests render(String values) throws IOException {
+        Manifests manifests = Manifests.parse(helm(values).expectSuccess().out());
+        for (JsonObject document : manifests.documents()) {
+            Manifests.check(document);
+        }
+        return manifests;
+    }
+
+    @Test
+    void theRenderedFilesAreCurrent(@TempDir Path rendered) throws IOException {
+        CommandResult.of(List.of(KUBERNETES.resolve("render").toString(), rendered.toString()), "")
+                .expectSuccess();
+        try (Stream<Path> files = Files.walk(rendered)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(KUBERNETES.resolve(rendered.relativize(file)))
+                            .as("Run kubernetes/render")
+                            .hasSameTextualContentAs(file));
+        }
+    }
+
+    @Test
+    void eachNodeHasServicesThatDoNotWaitForReadiness() throws IOException {
+        Manifests manifests = render("""
+                nodes: 5
+                external: {enabled: true, domain: example.com, podRanges: [10.244.0.0/16]}
+                """);
+        for (int id = 0; id < 5; id++) {
+            String pod = "rowlock-" + id;
+            assertThat(manifests.services())
+                    .filteredOn(service -> service.getSpec().getSelector().containsValue(pod))
+                    .allMatch(service -> service.getSpec().getPublishNotReadyAddresses())
+                    .extracting(service -> service.getMetadata().getName())
+                    .containsExactlyInAnyOrder(pod, pod + "-external");
+        }
+    }
+
+    @Test
+    void scalingLeavesThePodTemplateUnchanged() throws IOException {
+        assertThat(render("nodes: 4").nodes().getSpec().getTemplate())
+                .isEqualTo(render("nodes: 3").nodes().getSpec().getTemplate());
+    }
+
+    @Test
+    void theExternalPortIsClosedToPods() throws IOException {
+        Manifests manifests =
+                render("external: {enabled: true, domain: example.com, podRanges: [10.244.0.0/16, 'fd00::/56']}");
+        assertThat(manifests.all("networking.k8s.io/v1/NetworkPolicy", V1NetworkPolicy.class).stream()
+                        .flatMap(policy -> policy.getSpec().getIngress().stream())
+                        .filter(rule ->
+                                rule.getPorts().get(0).getPort().getStrValue().equals("external"))
+                        .flatMap(rule -> rule.getFrom().stream())
+                        .map(peer -> peer.getIpBlock().getCidr() + " except "
+                                + peer.getIpBlock().getExcept()))
+                .containsExactlyInAnyOrder("0.0.0.0/0 except [10.244.0.0/16]", "::/0 except [fd00::/56]");
+    }
+
+    @Test
+    void valuesReachThePod() throws IOException {
+        Manifests manifests = render("""
+                image: {repository: example.com/rowlock, tag: 20260101, pullSecrets: [registry]}
+                settings:
+                  rowlock.broker.log.retention.ms: 604800000
+                  rowlock.broker.auto.create.topics.enable: false
+                  rowlock.broker.min.insync.replicas: 3
+                env: [{name: JDK_JAVA_OPTIONS, value: -Xmx300m}]
+                volumes: [{name: ca, secret: {secretName: ca}}]
+                volumeMounts: [{name: ca, mountPath: /etc/ca}]
+                nodeSelector: {disk: fast}
+                tolerations: [{key: logs, operator: Exists}]
+                priorityClassName: high
+                podLabels: {team: data}
+                podAnnotations: {owner: data}
+                storage: {className: ssd}
+                postgresql: {mode: cloudnative-pg, parameters: sslmode=require&tcpKeepAlive=true}
+                monitoring: {enabled: true, labels: {release: prometheus}}
+                """);
+        assertThat(PodEnvironment.of(manifests, 0, "", SECRET))
+                .containsEntry("ROWLOCK_BROKER_LOG_RETENTION_MS", "604800000")
+                .containsEntry("ROWLOCK_BROKER_AUTO_CREATE_TOPICS_ENABLE", "false")
+                .containsEntry("ROWLOCK_BROKER_MIN_INSYNC_REPLICAS", "3")
+                .containsEntry("ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR", "3")
+                .containsEntry("JDK_JAVA_OPTIONS", "-Xmx300m")
+                .containsEntry(
+                        "QUARKUS_DATASOURCE_JDBC_URL",
+                        "jdbc:postgresql://db:5432/logs?sslmode=require&tcpKeepAlive=true");
+        V1PodSpec pod = manifests.nodes().getSpec().getTemplate().getSpec();
+        assertThat(pod.getContainers().get(0).getImage()).isEqualTo("example.com/rowlock:20260101");
+        assertThat(pod.getNodeSelector()).containsEntry("disk", "fast");
+        assertThat(pod.getTolerations()).hasSize(1);
+        assertThat(pod.getPriorityClassName()).isEqualTo("high");
+        assertThat(manifests.documents())
+                .extracting(Manifests::kind)
+                .contains("postgresql.cnpg.io/v1/Cluster", "monitoring.coreos.com/v1/PrometheusRule")
+                .doesNotContain("v1/Secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicas: 4                                    | replicas
+            nodes: 0                                       | nodes
+            postgresql: {mode: embedded}                   | Set nodes=1
+            external: {enabled: true, podRanges: [a]}      | Set external.domain
+            external: {enabled: true, domain: example.com} | Set external.podRanges
+            """)
+    void invalidValuesAreRejected(String values, String message) {
+        CommandResult result = helm(values);
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.err()).contains(message);
+    }
+}
