@@ -2,6 +2,7 @@ package io.rowlock.broker;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.DisconnectWhenIsolated;
 import io.rowlock.broker.api.InitProducerIdHandler;
 import io.rowlock.broker.api.LeaderHints;
@@ -64,6 +65,7 @@ import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -134,8 +136,8 @@ final class ServedApis {
         return apis.build(clusterId, config.nodeId(), image);
     }
 
-    private void serveClientApi(ApiKey key, ApiHandler<?, ?> handler) {
-        apis.serve(key, handler, ListenerKind.CLIENT);
+    private <Q extends ApiMessage, R extends ApiMessage> void serveClientApi(ApiKey key, ApiHandler<Q, R> handler) {
+        apis.serve(key, AuthorizationRule.inHandler(), handler, ListenerKind.CLIENT);
     }
 
     /** As {@link #serveClientApi}, for what clients do with the answer: they turn to the nodes that it names. */
@@ -246,6 +248,7 @@ final class ServedApis {
                 ApiKey.FETCH,
                 ReplicaFetchHandler.LOWEST_VERSION,
                 ApiKey.FETCH.highestStableVersion(),
+                AuthorizationRule.peersOnly(),
                 new ReplicaFetchHandler(
                         partitions,
                         threads.readers(),

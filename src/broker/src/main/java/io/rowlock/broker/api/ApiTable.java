@@ -59,8 +59,8 @@ public final class ApiTable {
 
         /** Serves every stable version of {@code key} on listeners of {@code kinds}. */
         public <Q extends ApiMessage, R extends ApiMessage> Builder serve(
-                ApiKey key, ApiHandler<Q, R> handler, ListenerKind... kinds) {
-            return serve(key, key.lowestVersion(), key.highestStableVersion(), handler, kinds);
+                ApiKey key, AuthorizationRule<Q, R> rule, ApiHandler<Q, R> handler, ListenerKind... kinds) {
+            return serve(key, key.lowestVersion(), key.highestStableVersion(), rule, handler, kinds);
         }
 
         /**
@@ -69,11 +69,14 @@ public final class ApiTable {
          * @throws IllegalArgumentException if a version is not stable, the API is not for that kind of listener, or it is
          *     declared twice for one
          */
-        @SuppressWarnings("unchecked") // the key reads nothing but the handler's request type
         public <Q extends ApiMessage, R extends ApiMessage> Builder serve(
-                ApiKey key, int lowest, int highest, ApiHandler<Q, R> handler, ListenerKind... kinds) {
-            ServedApi api =
-                    new ServedApi(key, (short) lowest, (short) highest, (ApiHandler<ApiMessage, ApiMessage>) handler);
+                ApiKey key,
+                int lowest,
+                int highest,
+                AuthorizationRule<Q, R> rule,
+                ApiHandler<Q, R> handler,
+                ListenerKind... kinds) {
+            ServedApi api = ServedApi.of(key, lowest, highest, rule, handler);
             for (ListenerKind kind : kinds) {
                 if (kind == ListenerKind.CLIENT && !isForClients(key)) {
                     throw new IllegalArgumentException(key.apiName() + " is not for clients");

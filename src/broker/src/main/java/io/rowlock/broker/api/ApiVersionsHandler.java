@@ -3,7 +3,6 @@ package io.rowlock.broker.api;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
@@ -47,12 +46,9 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     }
 
     /** This API as it is served. */
-    @SuppressWarnings("unchecked") // the key reads nothing but this handler's request type
     ServedApi api() {
         ApiKey key = ApiKey.API_VERSIONS;
-        ApiHandler<? extends ApiMessage, ? extends ApiMessage> handler = this;
-        return new ServedApi(
-                key, key.lowestVersion(), key.highestStableVersion(), (ApiHandler<ApiMessage, ApiMessage>) handler);
+        return ServedApi.of(key, key.lowestVersion(), key.highestStableVersion(), AuthorizationRule.open(), this);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.rowlock.broker.api;
 
 import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.ports.Scheduler;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
@@ -22,6 +23,11 @@ public interface RequestContext extends Executor {
     /** The identity that the connection has authenticated as. */
     default Principal principal() {
         return Principal.ANONYMOUS;
+    }
+
+    /** The rights of the principal. Event loop only. */
+    default Access access() {
+        return Access.UNRESTRICTED;
     }
 
     /** Whether to measure where the time of this request goes: that of some tells as much as that of all. */

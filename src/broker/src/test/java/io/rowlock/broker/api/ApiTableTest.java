@@ -26,8 +26,10 @@ class ApiTableTest {
             })
     void whatNodesSayToEachOtherIsNotForClients(ApiKey key) {
         ApiTable.Builder table = new ApiTable.Builder();
-        assertThatThrownBy(() -> table.serve(key, NONE, ListenerKind.CLIENT)).hasMessageContaining("not for clients");
-        ApiTable peers = table.serve(key, NONE, ListenerKind.PEER).build("cluster", 1, () -> MetadataImage.EMPTY);
+        assertThatThrownBy(() -> table.serve(key, AuthorizationRule.open(), NONE, ListenerKind.CLIENT))
+                .hasMessageContaining("not for clients");
+        ApiTable peers = table.serve(key, AuthorizationRule.open(), NONE, ListenerKind.PEER)
+                .build("cluster", 1, () -> MetadataImage.EMPTY);
         assertThat(peers.find(ListenerKind.PEER, key.id())).isNotNull();
         assertThat(peers.find(ListenerKind.CLIENT, key.id())).isNull();
     }
@@ -35,15 +37,16 @@ class ApiTableTest {
     @Test
     void versionsOutsideTheStableOnesAreRefused() {
         ApiTable.Builder table = new ApiTable.Builder();
-        table.serve(ApiKey.FETCH, 4, 18, NONE, ListenerKind.CLIENT);
-        assertThatThrownBy(() -> table.serve(ApiKey.FETCH, 3, 18, NONE, ListenerKind.PEER))
+        table.serve(ApiKey.FETCH, 4, 18, AuthorizationRule.open(), NONE, ListenerKind.CLIENT);
+        assertThatThrownBy(() -> table.serve(ApiKey.FETCH, 3, 18, AuthorizationRule.open(), NONE, ListenerKind.PEER))
                 .hasMessageContaining("3 to 18");
-        assertThatThrownBy(() -> table.serve(ApiKey.FETCH, 4, 19, NONE, ListenerKind.PEER))
+        assertThatThrownBy(() -> table.serve(ApiKey.FETCH, 4, 19, AuthorizationRule.open(), NONE, ListenerKind.PEER))
                 .hasMessageContaining("4 to 19");
         // Version 6 can be read but is not stable (KIP-939).
-        assertThatThrownBy(() -> table.serve(ApiKey.INIT_PRODUCER_ID, 0, 6, NONE, ListenerKind.PEER))
+        assertThatThrownBy(() ->
+                        table.serve(ApiKey.INIT_PRODUCER_ID, 0, 6, AuthorizationRule.open(), NONE, ListenerKind.PEER))
                 .hasMessageContaining("0 to 6");
-        assertThatThrownBy(() -> table.serve(ApiKey.FETCH, NONE, ListenerKind.CLIENT))
+        assertThatThrownBy(() -> table.serve(ApiKey.FETCH, AuthorizationRule.open(), NONE, ListenerKind.CLIENT))
                 .hasMessageContaining("twice");
     }
 
@@ -52,7 +55,7 @@ class ApiTableTest {
         ApiTable.Builder builder = new ApiTable.Builder();
         for (ApiKey key : ApiKey.values()) {
             if (key != ApiKey.API_VERSIONS) {
-                builder.serve(key, NONE, ListenerKind.PEER);
+                builder.serve(key, AuthorizationRule.open(), NONE, ListenerKind.PEER);
             }
         }
         ApiTable table = builder.build("cluster", 1, () -> MetadataImage.EMPTY);

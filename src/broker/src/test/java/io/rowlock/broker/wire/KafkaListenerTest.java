@@ -7,6 +7,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.feature.Feature;
@@ -110,10 +111,10 @@ class KafkaListenerTest {
         BoundedLog log =
                 new BoundedLog(System.getLogger("io.rowlock.broker.wire.test"), CLOCK, 100, Duration.ofSeconds(1));
         ApiTable apis = new ApiTable.Builder()
-                .serve(ApiKey.PRODUCE, new Producing(), ListenerKind.CLIENT)
-                .serve(ApiKey.FETCH, this::fetching, ListenerKind.CLIENT)
-                .serve(ApiKey.METADATA, this::metadata, ListenerKind.CLIENT)
-                .serve(ApiKey.WRITE_TXN_MARKERS, this::never, ListenerKind.PEER)
+                .serve(ApiKey.PRODUCE, AuthorizationRule.open(), new Producing(), ListenerKind.CLIENT)
+                .serve(ApiKey.FETCH, AuthorizationRule.open(), this::fetching, ListenerKind.CLIENT)
+                .serve(ApiKey.METADATA, AuthorizationRule.open(), this::metadata, ListenerKind.CLIENT)
+                .serve(ApiKey.WRITE_TXN_MARKERS, AuthorizationRule.open(), this::never, ListenerKind.PEER)
                 .build(CLUSTER, NODE, () -> MetadataImage.EMPTY);
         return new KafkaListener(
                 vertx,

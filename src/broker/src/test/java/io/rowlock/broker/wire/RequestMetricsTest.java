@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -53,7 +54,7 @@ class RequestMetricsTest {
                 new ConnectionResources(
                         ConnectionLimits.defaults(), new MemoryBudget(1 << 22), PooledByteBufAllocator.DEFAULT, log),
                 new ApiTable.Builder()
-                        .serve(ApiKey.FETCH, this::fetch, ListenerKind.CLIENT)
+                        .serve(ApiKey.FETCH, AuthorizationRule.open(), this::fetch, ListenerKind.CLIENT)
                         .build("AAAAAAAAAAAAAAAAAAAAAQ", 1, () -> MetadataImage.EMPTY),
                 figures);
     }
