@@ -229,8 +229,10 @@ public final class Broker {
      *
      * @param brokerEpoch of this node's registration at the moment of the call; any thread asks
      * @param peers told what is seen of other nodes
+     * @param reached completes when other nodes have connected to this one. Until then it joins only ISRs that need it
      */
-    public void startReplication(PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers) {
+    public void startReplication(
+            PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers, CompletionStage<Void> reached) {
         FetcherContext world = new FetcherContext(
                 config.nodeId(),
                 brokerEpoch,
@@ -250,8 +252,8 @@ public final class Broker {
                         ports.clock()));
         ReplicaFetcherManager started = new ReplicaFetcherManager(partitionServices.partitions(), world);
         replication = started;
+        started.start(reached);
         metadata.addListener(started::apply);
-        started.start();
     }
 
     /**

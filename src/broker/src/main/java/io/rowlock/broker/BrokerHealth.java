@@ -1,6 +1,7 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.cluster.membership.IsrReadiness;
+import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.ApiKey;
@@ -22,6 +23,7 @@ public final class BrokerHealth {
     private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::", "[::]");
 
     private final ThreadWatchdog threads;
+    private final PeerReachability reachability;
     private final IsrReadiness catchingUp;
     private final BooleanSupplier fenced;
     private final PeerNetwork network;
@@ -34,11 +36,13 @@ public final class BrokerHealth {
      */
     BrokerHealth(
             ThreadWatchdog threads,
+            PeerReachability reachability,
             IsrReadiness catchingUp,
             BooleanSupplier takenForDead,
             PeerNetwork network,
             List<RunningBroker.Address> listeners) {
         this.threads = threads;
+        this.reachability = reachability;
         this.catchingUp = catchingUp;
         this.fenced = takenForDead;
         this.network = network;
@@ -50,9 +54,10 @@ public final class BrokerHealth {
         return threads.stuckThread(limit);
     }
 
-    /** Replicas of this node have not caught up with their leaders since it registered. */
+    /** Other nodes have not connected yet, or this node's replicas have not caught up since it registered. */
     public @Nullable String laggingReplicas() {
-        return catchingUp.notReadyReason();
+        String unreachable = reachability.notReadyReason();
+        return unreachable != null ? unreachable : catchingUp.notReadyReason();
     }
 
     /** PostgreSQL is away for this node alone. That it is away for all is nothing wrong here, nor that no other node answers. */

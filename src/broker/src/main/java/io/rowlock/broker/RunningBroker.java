@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.replication.FetcherLimits;
+import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -79,6 +81,8 @@ public final class RunningBroker {
     private final Broker broker;
     private final ThreadWatchdog watch;
     private final BrokerHealth health;
+    private final List<KafkaListener> peerListeners = new CopyOnWriteArrayList<>();
+    private final PeerReachability reachability;
     private @Nullable IsolationMonitor isolationMonitor;
 
     private RunningBroker(Broker.Config config, Broker.Ports ports, Dependencies world, List<Address> clients) {
@@ -94,8 +98,16 @@ public final class RunningBroker {
                 world.stores(),
                 world.metadata(),
                 Broker.Lease.of(world.membership()));
+        this.reachability = new PeerReachability(
+                config.nodeId(),
+                world.metadata()::image,
+                () -> peerListeners.stream()
+                        .mapToInt(KafkaListener::connections)
+                        .sum(),
+                gate.guard(ports.scheduler()));
         this.health = new BrokerHealth(
                 watch,
+                reachability,
                 new IsrReadiness(
                         config.nodeId(), world.metadata()::image, world.membership()::brokerEpoch, broker::isOffline),
                 broker::isKnownFenced,
@@ -154,13 +166,14 @@ public final class RunningBroker {
         // Others may connect as soon as the registration tells them where, and take a refusal for the end of this
         // process.
         for (Address peer : peers) {
-            open(broker.peerListener(vertx, peer));
+            peerListeners.add(open(broker.peerListener(vertx, peer)));
         }
         if (!peers.isEmpty()) {
             broker.startReplication(
                     network(config, ports, "rowlock-node-" + config.nodeId()),
                     member::brokerEpoch,
-                    broker.startElections(member));
+                    broker.startElections(member),
+                    reachability.start());
         }
         await(broker.awaitServed(member.registered().version()));
         awaitGroups(broker.startGroups(member::brokerEpoch, member::isSteady));

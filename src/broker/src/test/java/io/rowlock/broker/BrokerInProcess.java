@@ -166,7 +166,11 @@ public final class BrokerInProcess implements AutoCloseable {
         if (peerReservation != null) {
             peerReservation.close();
             openPeerListener(Objects.requireNonNull(endpoints.get("peer")).port());
-            broker.startReplication(network, membership::brokerEpoch, broker.startElections(membership));
+            broker.startReplication(
+                    network,
+                    membership::brokerEpoch,
+                    broker.startElections(membership),
+                    CompletableFuture.completedFuture(null));
         }
         metadata.start();
         Wait.result(broker.awaitServed(membership.registered().version()));

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param responseMaxBytes per response, and for all unconfirmed records from one leader
  *     ({@code replica.fetch.response.max.bytes})
  * @param backoff the longest delay before a retry ({@code replica.fetch.backoff.ms})
- * @param requestTimeout for a response and for connecting ({@code replica.socket.timeout.ms})
+ * @param requestTimeout for a response ({@code replica.socket.timeout.ms})
  */
 public record FetcherLimits(
         int minBytes,

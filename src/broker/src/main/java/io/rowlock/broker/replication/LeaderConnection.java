@@ -5,8 +5,10 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerUnreachableException;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,11 @@ final class LeaderConnection {
     private static final System.Logger LOG = System.getLogger(LeaderConnection.class.getName());
     /** The listener for traffic between nodes. */
     private static final String PEER = "peer";
+
+    /** Short, so that an address that drops packets is soon resolved again. It allows for one lost SYN. */
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    /** Shorter outages are not logged, because a node refuses connections for a moment at each start and stop. */
+    private static final Duration WARNING_DELAY = Duration.ofSeconds(5);
 
     private final int leader;
     private final FetcherContext context;
@@ -30,6 +37,14 @@ final class LeaderConnection {
     private int failures;
 
     private boolean worked;
+    /** The leader's broker epoch at the latest connection attempt. */
+    private long dialedEpoch = -1;
+    /** Incremented to abandon the pending connection attempt or backoff. */
+    private int generation;
+    /** The time of the first failed attempt since the last connection. */
+    private @Nullable Long unreachableSinceNanos;
+
+    private boolean warned;
 
     /**
      * @param tasks runs all work of this object serially
@@ -63,24 +78,44 @@ final class LeaderConnection {
 
     /** Records that the leader responded on this connection. */
     void worked() {
-        if (!worked && failures > 0) {
-            LOG.log(INFO, "Fetching from node {0} again", leader);
-        }
         worked = true;
         failures = 0;
+    }
+
+    /** Abandons the connection, attempt or backoff that belongs to an earlier registration of the leader. */
+    void onRegistered(long brokerEpoch) {
+        if (brokerEpoch == dialedEpoch) {
+            return;
+        }
+        boolean wasConnecting = connecting;
+        generation++;
+        connecting = false;
+        failures = 0;
+        worked = true;
+        unreachableSinceNanos = null;
+        disconnect();
+        if (wasConnecting) {
+            ensureConnected();
+        }
     }
 
     private void connect() {
         NodeInfo node = context.image().get().node(leader);
         Endpoint endpoint = node == null ? null : node.endpoints().get(PEER);
-        if (endpoint == null) {
+        if (node == null || endpoint == null) {
             failed("it is not registered with an endpoint named " + PEER);
             return;
         }
+        dialedEpoch = node.brokerEpoch();
+        int startedIn = generation;
         context.network()
-                .connect(endpoint.host(), endpoint.port(), context.limits().requestTimeout())
+                .connect(endpoint.host(), endpoint.port(), CONNECT_TIMEOUT)
                 .whenComplete((connection, failure) -> tasks.execute(() -> {
-                    if (connection != null) {
+                    if (startedIn != generation) {
+                        if (connection != null) {
+                            connection.close();
+                        }
+                    } else if (connection != null) {
                         onConnected(connection);
                     } else {
                         onConnectFailure(failure);
@@ -94,6 +129,11 @@ final class LeaderConnection {
             connection.close();
             return;
         }
+        if (warned) {
+            LOG.log(INFO, "Connected to node {0} again", leader);
+        }
+        warned = false;
+        unreachableSinceNanos = null;
         worked = false;
         open = connection;
         context.peers().onConnected(leader);
@@ -117,20 +157,27 @@ final class LeaderConnection {
     }
 
     private void failed(String reason) {
-        if (++failures == 1) {
+        failures++;
+        long now = context.clock().monotonicNanos();
+        if (unreachableSinceNanos == null) {
+            unreachableSinceNanos = now;
+        }
+        NodeInfo node = context.image().get().node(leader);
+        boolean isShuttingDown = node != null && node.state() == NodeState.STOPPING;
+        if (!warned && !closed && !isShuttingDown && now - unreachableSinceNanos >= WARNING_DELAY.toNanos()) {
+            warned = true;
             LOG.log(WARNING, "Cannot fetch from node {0}: {1}. Retrying.", leader, reason);
         }
         connectLater();
     }
 
     private void connectLater() {
+        int startedIn = generation;
         context.scheduler()
                 .schedule(
                         context.backoff(failures),
                         () -> tasks.execute(() -> {
-                            if (closed) {
-                                connecting = false;
-                            } else {
+                            if (startedIn == generation && !closed) {
                                 connect();
                             }
                         }));

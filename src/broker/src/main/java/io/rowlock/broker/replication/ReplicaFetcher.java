@@ -181,8 +181,8 @@ final class ReplicaFetcher {
     /**
      * Reconnects after the leader registered again, because the old connection may lead to another process or be dead.
      */
-    void reconnect() {
-        tasks.execute(connection::disconnect);
+    void reconnect(long brokerEpoch) {
+        tasks.execute(() -> connection.onRegistered(brokerEpoch));
     }
 
     /** Closes the connection. Later responses are discarded. */

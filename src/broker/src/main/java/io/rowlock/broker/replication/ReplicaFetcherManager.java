@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,11 @@ public final class ReplicaFetcherManager {
     /** The number of followed partitions, by leader. */
     private final Map<Integer, Integer> partitionCounts = new TreeMap<>();
 
+    /** Whether other nodes have connected to this one since its start. */
+    private boolean reachable;
+    /** The topics, as last applied, while this node is not reachable. */
+    private final Map<UUID, TopicInfo> heldBack = new TreeMap<>();
+
     private boolean stopped;
 
     /** Fetches nothing before the first {@link #apply}. */
@@ -48,8 +54,25 @@ public final class ReplicaFetcherManager {
         this.context = context;
     }
 
-    /** Call once. */
-    public void start() {
+    /**
+     * Call once.
+     *
+     * @param reached completes when other nodes have connected to this one; see {@link PeerReachability}
+     */
+    public void start(CompletionStage<Void> reached) {
+        reached.thenRun(this::onReachable);
+        scheduleProbe();
+    }
+
+    private synchronized void onReachable() {
+        reachable = true;
+        if (!stopped) {
+            heldBack.values().forEach(topic -> updateAssignments(topic.id(), assignmentsOf(topic)));
+        }
+        heldBack.clear();
+    }
+
+    private void scheduleProbe() {
         context.scheduler().scheduleAligned(PROBE_INTERVAL, this::probePeersIfNeeded);
     }
 
@@ -58,7 +81,7 @@ public final class ReplicaFetcherManager {
             if (stopped) {
                 return;
             }
-            start();
+            scheduleProbe();
             if (context.peers().needsMembershipProbe()) {
                 context.image().get().nodes().stream()
                         .filter(node -> node.id() != context.nodeId() && node.isServing())
@@ -74,6 +97,10 @@ public final class ReplicaFetcherManager {
     public synchronized void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
         if (stopped) {
             return;
+        }
+        if (!reachable) {
+            heldBack.keySet().removeIf(topic -> next.topic(topic) == null);
+            delta.topics().forEach(topic -> heldBack.put(topic.id(), topic));
         }
         if (delta.complete()) {
             List.copyOf(assignments.keySet()).stream()
@@ -120,7 +147,7 @@ public final class ReplicaFetcherManager {
     private void reconnectTo(NodeInfo node, @Nullable NodeInfo before) {
         ReplicaFetcher fetcher = fetchers.get(node.id());
         if (fetcher != null && before != null && before.brokerEpoch() != node.brokerEpoch()) {
-            fetcher.reconnect();
+            fetcher.reconnect(node.brokerEpoch());
         }
     }
 
@@ -130,7 +157,8 @@ public final class ReplicaFetcherManager {
             boolean follows = info.replicas().contains(context.nodeId())
                     && info.leader() != context.nodeId()
                     && info.leader() != PartitionInfo.NO_LEADER
-                    && !info.offlineReplicas().contains(context.nodeId());
+                    && !info.offlineReplicas().contains(context.nodeId())
+                    && (reachable || needsThisReplica(info));
             Partition partition =
                     follows ? partitions.find(topic.id(), "", info.index()).partition() : null;
             if (partition != null) {
@@ -138,6 +166,15 @@ public final class ReplicaFetcherManager {
             }
         }
         return found;
+    }
+
+    /**
+     * An unreachable node stays out of the ISR, so that it gets no leadership. It fetches only the partitions whose
+     * writes depend on it.
+     */
+    private boolean needsThisReplica(PartitionInfo info) {
+        return info.inSyncReplicas().contains(context.nodeId())
+                || info.inSyncReplicas().size() < info.elr().minIsr();
     }
 
     private void updateAssignments(UUID topic, SortedMap<Integer, FetchAssignment> now) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -209,5 +210,76 @@ class LeaderConnectionTest {
         connection.ensureConnected();
         time.advance(BACKOFF);
         assertThat(way.tries).hasSize(1);
+    }
+
+    private void registerAgain(int port) {
+        register(port);
+        connection.onRegistered(leaderEpoch());
+    }
+
+    private long leaderEpoch() {
+        return Objects.requireNonNull(metadata.image().node(LEADER)).brokerEpoch();
+    }
+
+    @Test
+    void aNewRegistrationReplacesAnAttemptThatIsStillPending() {
+        register(7);
+        connection.ensureConnected();
+        CompletableFuture<PeerConnection> stale = way.last();
+
+        registerAgain(8);
+        assertThat(way.tries).containsExactly("in:7", "in:8");
+
+        Line current = way.open();
+        Line late = new Line();
+        stale.complete(late);
+        assertThat(late.closed).isDone();
+        assertThat(connection.get()).isSameAs(current);
+    }
+
+    @Test
+    void aRefusalAtTheOldAddressIsNotReportedAgainstTheNewRegistration() {
+        register(7);
+        connection.ensureConnected();
+        CompletableFuture<PeerConnection> stale = way.last();
+        registerAgain(8);
+
+        stale.completeExceptionally(new PeerUnreachableException("refused", true, null));
+        time.advance(BACKOFF);
+
+        assertThat(refused).isEmpty();
+        assertThat(way.tries).containsExactly("in:7", "in:8");
+    }
+
+    @Test
+    void aNewRegistrationEndsTheBackoff() {
+        register(7);
+        connection.ensureConnected();
+        for (int i = 0; i < 10; i++) {
+            way.refuse();
+            time.advance(BACKOFF);
+        }
+        way.refuse();
+        way.tries.clear();
+
+        registerAgain(8);
+        assertThat(way.tries).containsExactly("in:8");
+        time.advance(BACKOFF);
+        assertThat(way.tries).containsExactly("in:8");
+    }
+
+    @Test
+    void aNewRegistrationClosesOnlyAConnectionToAnEarlierOne() {
+        register(7);
+        connection.ensureConnected();
+        Line line = way.open();
+
+        connection.onRegistered(leaderEpoch());
+        assertThat(line.closed).isNotDone();
+
+        registerAgain(8);
+        assertThat(line.closed).isDone();
+        connection.ensureConnected();
+        assertThat(way.tries).containsExactly("in:7", "in:8");
     }
 }

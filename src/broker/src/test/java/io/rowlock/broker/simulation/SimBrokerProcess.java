@@ -180,7 +180,8 @@ final class SimBrokerProcess {
         broker.startReplication(
                 world.network.of(node.machine(), process, "node-" + node.id),
                 membership::brokerEpoch,
-                broker.startElections(membership));
+                broker.startElections(membership),
+                CompletableFuture.completedFuture(null));
         listen(SimWorld.PEER_PORT, ListenerKind.PEER);
         broker.awaitServed(version).thenRun(() -> {
             if (world.hasGroups) {

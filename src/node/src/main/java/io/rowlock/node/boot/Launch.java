@@ -4,7 +4,6 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.file.FileHandleCache;
 import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
-import io.rowlock.node.database.Failover;
 import io.rowlock.ports.PermissionRepairingDisk;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
@@ -38,7 +37,7 @@ record Launch(
                 .startInstant()
                 .map(Instant::toEpochMilli)
                 .orElseGet(clock::wallMillis);
-        Failover.shortenDnsCache();
+        DnsCache.shorten();
         NodeConfigReader.Result config = NodeConfigReader.read(argumentNames);
         NodeSettings settings = config.settings();
         LogEnvironment environment = new LogEnvironment(

@@ -6,7 +6,6 @@ import io.agroal.api.exceptionsorter.PostgreSQLExceptionSorter;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import jakarta.inject.Singleton;
-import java.security.Security;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,6 @@ public final class Failover {
     private static final System.Logger LOG = System.getLogger(Failover.class.getName());
     private static final String READ_ONLY_TRANSACTION = "25006";
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
-    private static final String DNS_CACHE_SECONDS = "networkaddress.cache.ttl";
 
     private final ExceptionSorter brokenConnections = new PostgreSQLExceptionSorter();
     private final Clock clock = new SystemClock();
@@ -34,16 +32,6 @@ public final class Failover {
 
     Failover(Pools pools) {
         this.pools = pools;
-    }
-
-    /**
-     * Makes the JVM cache addresses for 1 s instead of 30 s, unless the operator has chosen a time. A managed service moves its
-     * host name to the new primary. Call this before the first lookup.
-     */
-    public static void shortenDnsCache() {
-        if (Security.getProperty(DNS_CACHE_SECONDS) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
-            Security.setProperty(DNS_CACHE_SECONDS, "1");
-        }
     }
 
     /** Whether a pool must drop the connection that threw this exception. */
