@@ -53,33 +53,33 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine of one node: partitions that follow the cluster's metadata, and the APIs that serve them. Thread-safe; to be
- * started once and stopped once.
+ * The broker of one node: the partitions that the cluster's metadata assigns to it, and the APIs that serve them.
+ * Thread-safe. It can be started and stopped once.
  */
 public final class Broker {
 
     private static final int BACKLOG = 1024;
-    /** Each other node has one, or two while a broken one is not known to be gone. */
+    /** Each peer has 1 connection, or 2 until a broken one is detected. */
     private static final int PEER_CONNECTIONS_MAX = 1000;
-    /** What requests of other nodes may take, apart from what clients' take. */
+    /** The memory for requests from peers, separate from that for clients. */
     private static final long PEER_REQUEST_BYTES = 64 << 20;
-    /** Each has a connection to the store under way at most: more would only make the statements smaller. */
+    /** Each shard has at most 1 store call in flight. More shards would only make the batches smaller. */
     private static final int GROUP_SHARDS_MAX = 4;
-    /** What fetch sessions may take of the heap: a quarter. */
+    /** Fetch sessions may use 1/4 of the heap. */
     private static final long FETCH_SESSION_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
-    /** What clients do wrong must not fill the log. */
+    /** Limits log lines about client errors, so that they cannot fill the log. */
     private static final int LOG_LINES_MAX = 20;
 
     private static final Duration LOG_LINES_PERIOD = Duration.ofMinutes(1);
 
     /**
-     * What an operator decides.
+     * The static configuration.
      *
      * @param nodeId this node
-     * @param durability what an acknowledgement promises where a topic does not say
-     * @param diskReserveBytes what records leave free of the disk
-     * @param settings Kafka's broker settings, as far as they are not changed at run time
-     * @param eventLoops over how many event loops the connections of a listener are spread
+     * @param durability the default for topics that set no flush policy
+     * @param diskReserveBytes the disk space that records must leave free
+     * @param settings Kafka's static broker settings
+     * @param eventLoops the number of event loops that share a listener's connections
      */
     public record Config(
             int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops) {
@@ -90,17 +90,17 @@ public final class Broker {
         }
     }
 
-    /** What the broker takes from the world. */
+    /** The replaceable sources of time, randomness and log levels. */
     public record Ports(Clock clock, Scheduler scheduler, RandomSource random, LogLevels logLevels) {}
 
-    /** Where nodes agree. */
+    /** The stores that all nodes share. */
     public record Stores(MetadataStore metadata, GroupStore groups, LeadershipStore leadership) {}
 
     /**
-     * Where this process stands in the cluster. Any thread asks; neither blocks.
+     * This node's registration and lease. Both functions are thread-safe and do not block.
      *
-     * @param brokerEpoch of its latest registration
-     * @param leaseHeld whether the lease of the registration with that broker epoch is confirmed at this moment
+     * @param brokerEpoch the epoch of the latest registration
+     * @param leaseHeld whether the lease for the given broker epoch is currently confirmed
      */
     public record Lease(LongSupplier brokerEpoch, LongPredicate leaseHeld) {
 
@@ -132,7 +132,7 @@ public final class Broker {
             LogDirectory directory,
             Stores stores,
             MetadataCache metadata,
-            Lease standing) {
+            Lease lease) {
         this(
                 config,
                 ports,
@@ -140,7 +140,7 @@ public final class Broker {
                 directory,
                 stores,
                 metadata,
-                standing,
+                lease,
                 new BoundedLog(
                         System.getLogger(KafkaListener.class.getName()),
                         ports.clock(),
@@ -150,10 +150,10 @@ public final class Broker {
     }
 
     /**
-     * With bounds of the caller's choice.
+     * Creates a broker with custom limits.
      *
-     * @param log for what clients do wrong
-     * @param fetchNotesBytesMax what fetch sessions may take of the heap
+     * @param log the log for client errors
+     * @param fetchNotesBytesMax the heap limit for fetch sessions
      */
     Broker(
             Config config,
@@ -162,7 +162,7 @@ public final class Broker {
             LogDirectory directory,
             Stores stores,
             MetadataCache metadata,
-            Lease standing,
+            Lease lease,
             BoundedLog log,
             long fetchNotesBytesMax) {
         this.config = config;
@@ -174,8 +174,7 @@ public final class Broker {
         this.fetchSessionBytesMax = fetchNotesBytesMax;
         BrokerSettings settings = config.settings();
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
-        this.partitionServices =
-                new PartitionServices(config, ports, stores, standing, threads, directory, liveSettings);
+        this.partitionServices = new PartitionServices(config, ports, stores, lease, threads, directory, liveSettings);
         this.description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
         this.groups = new GroupCoordinator(
@@ -198,26 +197,26 @@ public final class Broker {
                 ConnectionLimits.defaults(), new MemoryBudget(PEER_REQUEST_BYTES), connections.allocator(), log);
     }
 
-    /** Kafka's -1 means no limit, which no process can keep: then requests may take half of what buffers may. */
+    /** In Kafka, -1 means no limit. Here it means half of the direct memory limit. */
     private static long requestBytesMax(BrokerSettings settings) {
         long configured = settings.queuedMaxRequestBytes();
         return configured > 0 ? configured : PlatformDependent.maxDirectMemory() / 2;
     }
 
-    /** What requests take of the node's memory for them. */
+    /** The memory budget of client requests. */
     MemoryBudget requestMemory() {
         return connections.budget();
     }
 
-    /** The replicas that this node has. */
+    /** The replicas on this node. */
     ReplicaManager partitions() {
         return partitionServices.partitions();
     }
 
-    /** Begins to follow the metadata; must be called before the follower is started. */
+    /** Registers the metadata listeners. Call it before replication starts. */
     public void start() {
         partitionServices.startDiskMonitor();
-        // The settings first: what topics do not set themselves comes from them.
+        // Settings come first, because they provide the topic defaults.
         metadata.addListener(liveSettings::apply);
         metadata.addListener(partitionServices.partitions()::apply);
         metadata.addListener(partitionServices.recoveryReporter()::apply);
@@ -225,15 +224,15 @@ public final class Broker {
     }
 
     /**
-     * Begins to follow the leaders of what this node has a replica of. To be called once, after {@link #start}.
+     * Starts the replica fetchers. Call it once, after {@link #start}.
      *
-     * @param brokerEpoch of this node's registration at the moment of the call; any thread asks
-     * @param peers told what is seen of other nodes
+     * @param brokerEpoch supplies the current broker epoch, on any thread
+     * @param peers receives observations of other nodes
      * @param reached completes when other nodes have connected to this one. Until then it joins only ISRs that need it
      */
     public void startReplication(
             PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers, CompletionStage<Void> reached) {
-        FetcherContext world = new FetcherContext(
+        FetcherContext fetcherContext = new FetcherContext(
                 config.nodeId(),
                 brokerEpoch,
                 metadata::image,
@@ -250,16 +249,16 @@ public final class Broker {
                         metadata::image,
                         config.nodeId(),
                         ports.clock()));
-        ReplicaFetcherManager started = new ReplicaFetcherManager(partitionServices.partitions(), world);
+        ReplicaFetcherManager started = new ReplicaFetcherManager(partitionServices.partitions(), fetcherContext);
         replication = started;
         started.start(reached);
         metadata.addListener(started::apply);
     }
 
     /**
-     * Begins to take part in elections. To be called once, after {@link #start}.
+     * Starts taking part in elections. Call it once, after {@link #start}.
      *
-     * @return to be told what this node sees of its peers
+     * @return the receiver for this node's observations of its peers
      */
     public PeerObserver startElections(Membership membership) {
         ElectionTasks started = new ElectionTasks(
@@ -275,19 +274,19 @@ public final class Broker {
     }
 
     /**
-     * Prepares a stop by plan, while the listeners still serve: has others lead what this node leads, and takes part in no
-     * elections any more. Never fails, and takes no longer than {@code limit}; a node that is alone has nothing to wait for.
+     * Moves this node's leaderships to other replicas and stops taking part in elections. Call it while the listeners
+     * still serve. Never fails, and completes within {@code limit}. A single node has nothing to wait for.
      */
     public CompletionStage<Void> controlledShutdown(Duration limit) {
-        ElectionTasks mine = electionTasks;
-        return mine == null ? CompletableFuture.completedFuture(null) : mine.controlledShutdown(limit);
+        ElectionTasks tasks = electionTasks;
+        return tasks == null ? CompletableFuture.completedFuture(null) : tasks.controlledShutdown(limit);
     }
 
     private void settingsChanged(BrokerSettings before, BrokerSettings now) {
         partitionServices.settingsChanged(before, now);
     }
 
-    /** Completes when everything that the metadata assigned to this node up to {@code version} is served. */
+    /** Completes when this node serves all partitions assigned to it up to metadata {@code version}. */
     public CompletionStage<Void> awaitServed(long version) {
         return metadata.awaitVersion(version)
                 .thenCompose(seen -> partitionServices.partitions().settled());
@@ -300,16 +299,17 @@ public final class Broker {
     }
 
     /**
-     * Begins to coordinate groups.
+     * Starts the group coordinator.
      *
-     * @param brokerEpoch of the node's latest registration; any thread asks
-     * @param mayDepose whether this node may take over from one whose lease has lapsed at this moment; any thread asks
-     * @return completes when the groups are loaded, which takes as long as the store is away; until then clients are told to
-     *     try again
+     * @param brokerEpoch supplies the current broker epoch, on any thread
+     * @param mayFence whether this node may currently take over from a node with an expired lease; called on any
+     *     thread
+     * @return completes when the groups are loaded, which waits for the store. Until then, clients receive a retriable
+     *     error
      */
-    public CompletionStage<Void> startGroups(LongSupplier brokerEpoch, BooleanSupplier mayDepose) {
+    public CompletionStage<Void> startGroups(LongSupplier brokerEpoch, BooleanSupplier mayFence) {
         CompletionStage<Void> loaded = groups.start(new MetadataCoordinatorCluster(
-                config.nodeId(), metadata::image, brokerEpoch, mayDepose, this::mayBeFenced));
+                config.nodeId(), metadata::image, brokerEpoch, mayFence, this::mayBeFenced));
         metadata.addListener((previous, next, delta) -> {
             if (!delta.nodes().isEmpty()) {
                 groups.onNodesChanged();
@@ -318,33 +318,33 @@ public final class Broker {
         return loaded;
     }
 
-    /** Whether this node has a replica of the partition that failed. */
+    /** Whether this node's replica of the partition is offline. */
     boolean isOffline(PartitionId id) {
         Partition replica = partitions().find(id.topicId(), "", id.index()).partition();
         return replica != null && replica.view().status() == PartitionView.Status.OFFLINE;
     }
 
-    /** Whether others may have taken this node's place without its knowledge. */
+    /** Whether other nodes may have fenced this node without its knowledge. */
     boolean mayBeFenced() {
-        ElectionTasks mine = electionTasks;
-        return mine != null && mine.mayBeFenced();
+        ElectionTasks tasks = electionTasks;
+        return tasks != null && tasks.mayBeFenced();
     }
 
-    /** Whether somebody has said that this node was deposed, and it could not register anew yet. */
+    /** Whether a peer reported this node as fenced, and it has not registered again yet. */
     boolean isKnownFenced() {
-        ElectionTasks mine = electionTasks;
-        return mine != null && mine.isKnownFenced();
+        ElectionTasks tasks = electionTasks;
+        return tasks != null && tasks.isKnownFenced();
     }
 
-    /** Whether clients that reach this node are to turn to others, which may have taken its place. */
+    /** Whether to disconnect clients, because other nodes may have taken over this node's partitions. */
     boolean shouldDisconnectClients() {
-        ElectionTasks mine = electionTasks;
-        return mine != null && mine.shouldDisconnectClients();
+        ElectionTasks tasks = electionTasks;
+        return tasks != null && tasks.shouldDisconnectClients();
     }
 
     /**
-     * Coordinates groups no longer; completes when all that was accepted is kept or refused. To be called while the listeners
-     * still serve, because members may wait for each other for long, and are told here not to.
+     * Stops the group coordinator, and completes when every accepted operation is persisted or rejected. Call it while
+     * the listeners still serve, so that members that wait in a rebalance receive a response.
      */
     public CompletionStage<Void> stopGroups() {
         return groups.stop();
@@ -372,7 +372,7 @@ public final class Broker {
                         metrics.requests()));
     }
 
-    /** The listener for the other nodes, not started yet. What bounds clients' connections does not count here. */
+    /** The listener for peers, not started yet. The limits on client connections do not apply to it. */
     public KafkaListener peerListener(Vertx vertx, RunningBroker.Address address) {
         description.addPeerListener(address.name(), address.host(), address.port());
         TcpServer.Settings settings = new TcpServer.Settings(
@@ -390,21 +390,24 @@ public final class Broker {
                         metrics.requests()));
     }
 
-    /** Has {@code trace} hear of requests from now on. */
+    /** Reports requests to {@code trace} from now on. */
     public void trace(RequestTrace trace) {
         metrics.requests().trace(trace);
     }
 
-    /** Tells what the broker does and has done. Any thread but event loops and owners: it waits for these a little. */
+    /**
+     * Writes the broker's metrics to {@code sink}. Waits briefly for event loops and owner threads, so it must not run
+     * on them.
+     */
     public void read(MetricSink sink) {
         metrics.read(sink, connections.budget());
         partitionServices.read(sink);
         groups.read(sink);
-        ElectionTasks mine = electionTasks;
-        sink.value(BrokerMetrics.BROKERS_FENCED, mine == null ? 0 : mine.fencedNodeCount());
+        ElectionTasks tasks = electionTasks;
+        sink.value(BrokerMetrics.BROKERS_FENCED, tasks == null ? 0 : tasks.fencedNodeCount());
     }
 
-    /** What listeners serve; with fetch sessions of its own. */
+    /** Creates the API table for a listener, with its own fetch session quotas. */
     ApiTable apis() {
         FetchSessionQuota fetchSessions =
                 new FetchSessionQuota(config.settings().maxIncrementalFetchSessionCacheSlots(), fetchSessionBytesMax);
@@ -425,11 +428,14 @@ public final class Broker {
                 .table(metadata.image().clusterId(), description);
     }
 
-    /** Closes the partitions once the listeners are stopped; completes when the next start has nothing to recover. */
+    /**
+     * Closes the partitions. Call it after the listeners have stopped. Completes when the shutdown is clean, so that
+     * the next start needs no recovery.
+     */
     public CompletionStage<Void> stop(long brokerEpoch) {
-        ElectionTasks mine = electionTasks;
-        if (mine != null) {
-            mine.stop();
+        ElectionTasks tasks = electionTasks;
+        if (tasks != null) {
+            tasks.stop();
         }
         groups.close();
         ReplicaFetcherManager following = replication;

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a running broker knows to be wrong with itself: one sentence for people, or null where nothing is. Thread-safe, never blocks. */
+/**
+ * The health checks of a running broker. Each returns a sentence that describes the problem, or null if there is none.
+ * Thread-safe and non-blocking.
+ */
 public final class BrokerHealth {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
@@ -30,26 +33,26 @@ public final class BrokerHealth {
     private final List<RunningBroker.Address> listeners;
 
     /**
-     * @param takenForDead whether others serve what this node had, which it cannot get back yet
-     * @param network to connect to this node itself
-     * @param listeners where clients connect
+     * @param fenced whether this node is fenced and cannot register again yet
+     * @param network connects to this node's own listeners
+     * @param listeners the client listeners
      */
     BrokerHealth(
             ThreadWatchdog threads,
             PeerReachability reachability,
             IsrReadiness catchingUp,
-            BooleanSupplier takenForDead,
+            BooleanSupplier fenced,
             PeerNetwork network,
             List<RunningBroker.Address> listeners) {
         this.threads = threads;
         this.reachability = reachability;
         this.catchingUp = catchingUp;
-        this.fenced = takenForDead;
+        this.fenced = fenced;
         this.network = network;
         this.listeners = List.copyOf(listeners);
     }
 
-    /** A thread that others wait for has hung for longer than {@code limit}, which only a restart ends. */
+    /** Reports a critical thread that has hung for longer than {@code limit}. Only a restart helps then. */
     public @Nullable String stuckThread(Duration limit) {
         return threads.stuckThread(limit);
     }
@@ -60,16 +63,17 @@ public final class BrokerHealth {
         return unreachable != null ? unreachable : catchingUp.notReadyReason();
     }
 
-    /** PostgreSQL is away for this node alone. That it is away for all is nothing wrong here, nor that no other node answers. */
+    /**
+     * Reports that this node was fenced because it alone cannot reach PostgreSQL. An outage for all nodes does not
+     * count, nor do unreachable peers.
+     */
     public @Nullable String isolation() {
-        return fenced.getAsBoolean()
-                ? "this node does not reach PostgreSQL, and the others have taken it for dead"
-                : null;
+        return fenced.getAsBoolean() ? "this node cannot reach PostgreSQL, and the other nodes have fenced it" : null;
     }
 
     /**
-     * Clients that connect get no answer. Completes within seconds, unless the event loop hangs on which this node connects to
-     * itself; never fails.
+     * Reports a client listener that does not respond. Never fails. Completes within seconds, unless the event loop of
+     * the probe's own connection hangs.
      */
     public CompletionStage<@Nullable String> unresponsiveListener() {
         CompletableFuture<@Nullable String> result = CompletableFuture.completedFuture(null);
@@ -83,9 +87,9 @@ public final class BrokerHealth {
         String host = WILDCARD_HOSTS.contains(listener.host()) ? "localhost" : listener.host();
         return network.connect(host, listener.port(), PROBE_TIMEOUT)
                 .thenCompose(BrokerHealth::probe)
-                .handle((answer, failure) -> failure == null
+                .handle((response, failure) -> failure == null
                         ? null
-                        : "the listener " + listener.name() + " does not answer: "
+                        : "the listener " + listener.name() + " does not respond: "
                                 + reason(failure).getMessage())
                 .toCompletableFuture();
     }
@@ -93,7 +97,7 @@ public final class BrokerHealth {
     private static CompletionStage<ApiMessage> probe(PeerConnection connection) {
         return connection
                 .send(ApiKey.API_VERSIONS, ApiKey.API_VERSIONS.lowestVersion(), new ApiVersionsRequest(), PROBE_TIMEOUT)
-                .whenComplete((answer, failure) -> connection.close());
+                .whenComplete((response, failure) -> connection.close());
     }
 
     private static Throwable reason(Throwable failure) {

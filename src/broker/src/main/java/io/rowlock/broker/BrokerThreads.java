@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Where the broker's work runs, beside the event loops.
+ * The broker's executors, other than the event loops.
  *
- * @param owners of partitions, at least one
- * @param shortTimers counts waits of a few milliseconds, best on the thread that asks
- * @param syncs runs syncs of files, which block
+ * @param owners the owner threads of partitions, at least 1
+ * @param shortTimers schedules delays of a few milliseconds, preferably on the calling thread
+ * @param syncs runs blocking file syncs
  * @param disk opens, closes, recovers and removes logs
- * @param readers reads what is no longer in memory
- * @param validators looks into produced batches, and compresses them anew: CPU work, in as many threads as may be spent on that
- * @param diskMonitor looks at how much of the disk is free: nothing else holds it up
- * @param cleaners compacts logs: as many threads as {@code log.cleaner.threads} says, which may change
+ * @param readers reads data that is no longer in the page cache
+ * @param validators decompresses, validates and recompresses produced batches; sized for CPU-bound work
+ * @param diskMonitor checks the free disk space; dedicated, so that no other task delays the check
+ * @param cleaners compacts logs; its size follows the dynamic setting {@code log.cleaner.threads}
  */
 public record BrokerThreads(
         List<OwnerExecutor> owners,

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 
-/** What a broker counts of its connections and requests. Thread-safe. */
+/** Metrics of a broker's connections, requests, request memory and disk reads. Thread-safe. */
 final class ConnectionMetrics {
 
     private final Clock clock;
@@ -35,27 +35,29 @@ final class ConnectionMetrics {
         return requests;
     }
 
-    /** Has the connections of {@code listener} counted from now on. */
+    /** Includes the listener's connections in the metrics. */
     KafkaListener register(ListenerKind kind, KafkaListener listener) {
         listeners.computeIfAbsent(kind, any -> new CopyOnWriteArrayList<>()).add(listener);
         return listener;
     }
 
-    /** As {@code readers}, which read from the disk, with the time measured that whoever hands over a task waits for its end. */
+    /** Wraps the reader pool, to measure each task's time from submission to completion. */
     Executor timed(Executor readers) {
         return task -> {
-            long askedAt = clock.monotonicNanos();
+            long submittedAt = clock.monotonicNanos();
             readers.execute(() -> {
                 try {
                     task.run();
                 } finally {
-                    coldReads.add(clock.monotonicNanos() - askedAt);
+                    coldReads.add(clock.monotonicNanos() - submittedAt);
                 }
             });
         };
     }
 
-    /** Netty takes it either from Java, which counts it, or past Java, and counts it itself. */
+    /**
+     * Netty allocates direct memory either through the JDK, which counts it, or on its own, and then counts it itself.
+     */
     private static long usedDirectMemory() {
         long past = Math.max(0, PlatformDependent.usedDirectMemory());
         return past
@@ -65,7 +67,7 @@ final class ConnectionMetrics {
                         .sum();
     }
 
-    /** @param memory for the requests of clients */
+    /** @param memory the budget of client requests */
     void read(MetricSink sink, MemoryBudget memory) {
         requests.read(sink);
         sink.histogram(BrokerMetrics.COLD_READS, coldReads);

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The broker settings in force: what was set at the node's start, under what the metadata says was set since. Any thread
- * reads them; {@link #apply} is called by one at a time.
+ * The effective broker settings: the static ones, overridden by the dynamic ones in the metadata. Any thread may read
+ * them. Calls of {@link #apply} must not overlap.
  */
 final class DynamicBrokerSettings implements Supplier<BrokerSettings> {
 
     private static final System.Logger LOG = System.getLogger(DynamicBrokerSettings.class.getName());
 
-    /** Hears of settings that changed. */
+    /** Receives changes of the settings. */
     @FunctionalInterface
     interface Listener {
         void onChange(BrokerSettings before, BrokerSettings now);
@@ -26,12 +26,12 @@ final class DynamicBrokerSettings implements Supplier<BrokerSettings> {
     private final Listener listener;
     private volatile BrokerSettings current;
 
-    DynamicBrokerSettings(BrokerSettings atStart, int self, Listener listener) {
-        this.staticSettings = atStart;
+    DynamicBrokerSettings(BrokerSettings staticSettings, int self, Listener listener) {
+        this.staticSettings = staticSettings;
         this.self = self;
         this.listener = listener;
-        this.current = atStart;
-        atStart.ineffective().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        this.current = staticSettings;
+        staticSettings.ineffective().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
     }
 
     @Override
@@ -49,13 +49,11 @@ final class DynamicBrokerSettings implements Supplier<BrokerSettings> {
                 overrides,
                 self,
                 unusable -> LOG.log(
-                        System.Logger.Level.ERROR,
-                        "A broker setting of the metadata is not in force: {0}",
-                        unusable.getMessage()));
+                        System.Logger.Level.ERROR, "Ignoring a dynamic broker setting: {0}", unusable.getMessage()));
         current = now;
         LOG.log(
                 System.Logger.Level.INFO,
-                "Broker settings set at run time: {0} for all nodes, {1} for this node",
+                "Dynamic broker settings: {0} for all nodes, {1} for this node",
                 overrides.allNodes(),
                 overrides.ofNode(self));
         List<String> known = before.ineffective();

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** What a node does for its cluster, beside serving: elects leaders, brings its own back, and hands over before it stops. */
+/**
+ * A node's share of the controller's work: leader elections, preferred and unclean elections, and its own controlled
+ * shutdown.
+ */
 final class ElectionTasks {
 
     private final FailureDetector elections;
@@ -26,7 +29,7 @@ final class ElectionTasks {
     private final MetadataCache metadata;
     private final ControlledShutdown shutdown;
 
-    /** @param served completes when this node does what the given version of the metadata says of its partitions */
+    /** @param served completes when this node has applied the given metadata version to its partitions */
     ElectionTasks(
             Membership membership,
             LeadershipStore store,
@@ -79,12 +82,14 @@ final class ElectionTasks {
         return elections.fencedNodeCount();
     }
 
-    /** To be told what this node sees of its peers. */
+    /** The receiver for this node's observations of its peers. */
     PeerObserver peerWatch() {
         return elections;
     }
 
-    /** Ends everything else, and has others lead what this node leads, within {@code limit}. Never fails. */
+    /**
+     * Stops the election tasks, and moves this node's leaderships to other replicas within {@code limit}. Never fails.
+     */
     CompletionStage<Void> controlledShutdown(Duration limit) {
         elections.close();
         preferredLeaders.close();
@@ -92,7 +97,7 @@ final class ElectionTasks {
         return shutdown.begin(limit);
     }
 
-    /** Ends everything at once. */
+    /** Stops all tasks immediately. */
     void stop() {
         elections.close();
         preferredLeaders.close();

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Notices when others may have taken this node's place without its knowledge. Who waits here for an answer that needs them would wait
- * for as long as its own limits say, while they could serve it.
+ * Disconnects clients when this node may have been fenced without its knowledge. Otherwise, a request that needs other
+ * nodes would wait here until its timeout, although a new leader could serve it.
  */
 final class IsolationMonitor {
 
@@ -19,12 +19,12 @@ final class IsolationMonitor {
     private volatile boolean closed;
 
     /**
-     * @param cutOff whether it is so; must not block
-     * @param sendAway called once each time that it begins
+     * @param isolated whether this node may have been fenced; must not block
+     * @param disconnectClients called once at the start of each isolation
      */
-    IsolationMonitor(BooleanSupplier cutOff, Runnable sendAway, Scheduler scheduler) {
-        this.isolated = cutOff;
-        this.disconnectClients = sendAway;
+    IsolationMonitor(BooleanSupplier isolated, Runnable disconnectClients, Scheduler scheduler) {
+        this.isolated = isolated;
+        this.disconnectClients = disconnectClients;
         this.scheduler = scheduler;
     }
 

@@ -15,13 +15,13 @@ import io.rowlock.protocol.record.TimestampBounds;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a topic's settings, under Kafka's names, mean for its partitions and their logs. */
+/** Maps a topic's Kafka settings to the configuration of its partitions and logs. */
 final class PartitionConfigMapper {
 
     private final Supplier<BrokerSettings> broker;
     private final Durability durability;
 
-    /** @param broker in force at the moment */
+    /** @param broker supplies the effective broker settings */
     PartitionConfigMapper(Supplier<BrokerSettings> broker, Durability durability) {
         this.broker = broker;
         this.durability = durability;
@@ -55,7 +55,7 @@ final class PartitionConfigMapper {
                 : null;
     }
 
-    /** A segment that is written to is not compacted: it must end in time for what its records were promised. */
+    /** The active segment is never compacted, so it must roll within {@code max.compaction.lag.ms}. */
     private static long segmentMs(TopicSettings settings) {
         return settings.cleanupCompact()
                 ? Math.min(settings.segmentMs(), settings.maxCompactionLagMs())

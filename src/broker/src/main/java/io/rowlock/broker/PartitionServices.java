@@ -34,7 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The partitions of a node, and all that works on them beside requests: what opens, syncs, compacts, deletes and reports. */
+/** A node's partitions and their background services, which open, sync, compact, delete and report on them. */
 final class PartitionServices {
 
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
@@ -60,7 +60,7 @@ final class PartitionServices {
             Broker.Config config,
             Broker.Ports ports,
             Broker.Stores stores,
-            Broker.Lease standing,
+            Broker.Lease lease,
             BrokerThreads threads,
             LogDirectory directory,
             DynamicBrokerSettings liveSettings) {
@@ -81,23 +81,22 @@ final class PartitionServices {
                 .toList();
         this.diskReserve = new DiskReserve(
                 directory.disk(), directory.root(), config.diskReserveBytes(), clock, scheduler, threads.diskMonitor());
-        PartitionConfigMapper meanings = new PartitionConfigMapper(liveSettings, config.durability());
+        PartitionConfigMapper configMapper = new PartitionConfigMapper(liveSettings, config.durability());
         this.files = new SegmentFileDeleter(scheduler, threads.disk());
         this.logStarts = new LogStartOffsetManager(logs, threads.disk(), files);
-        this.leaseWatch =
-                new LeaseMonitor(standing.leaseHeld(), standing.brokerEpoch(), this::leaseRestored, scheduler);
+        this.leaseWatch = new LeaseMonitor(lease.leaseHeld(), lease.brokerEpoch(), this::leaseRestored, scheduler);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 config.nodeId(),
                 threads.syncs(),
                 diskReserve,
                 leaseWatch,
-                new AlterPartitionManager(config.nodeId(), standing.brokerEpoch(), stores.leadership(), scheduler),
+                new AlterPartitionManager(config.nodeId(), lease.brokerEpoch(), stores.leadership(), scheduler),
                 new ReplicaConditionReporter(
-                        config.nodeId(), standing.brokerEpoch(), stores.leadership(), clock, scheduler),
+                        config.nodeId(), lease.brokerEpoch(), stores.leadership(), clock, scheduler),
                 logStarts,
                 new ReplicaMetrics(),
                 new UnsyncedAckGate(directory, config.durability(), threads.disk()));
-        this.partitions = new ReplicaManager(environment, owners, logs, meanings::partitionSettings);
+        this.partitions = new ReplicaManager(environment, owners, logs, configMapper::partitionSettings);
         this.checkpointer = new Checkpointer(partitions, logs, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
         this.producerExpiry = new ProducerExpiryTask(partitions, scheduler);
         this.isrShrinkTask = new IsrShrinkTask(
@@ -122,7 +121,7 @@ final class PartitionServices {
                 threads.cleaners());
         this.progressReporter = new ProgressReporter(partitions, store, clock, scheduler);
         this.recoveryReporter = new RecoveryReporter(
-                config.nodeId(), standing.brokerEpoch(), partitions, stores.leadership(), clock, scheduler);
+                config.nodeId(), lease.brokerEpoch(), partitions, stores.leadership(), clock, scheduler);
     }
 
     private static CleanerSettings cleanerSettings(BrokerSettings settings) {
@@ -144,7 +143,7 @@ final class PartitionServices {
         return partitions;
     }
 
-    /** To be told of the metadata after the partitions. */
+    /** Must receive metadata changes after the partitions do. */
     RecoveryReporter recoveryReporter() {
         return recoveryReporter;
     }
@@ -167,12 +166,12 @@ final class PartitionServices {
         cleaner.read(sink);
     }
 
-    /** Before the metadata is followed, which opens partitions. */
+    /** Call it before the metadata listeners are registered, because they open partitions. */
     void startDiskMonitor() {
         diskReserve.start();
     }
 
-    /** Once the metadata is followed. */
+    /** Call it after the metadata listeners are registered. */
     void start() {
         checkpointer.start();
         producerExpiry.start();
@@ -191,7 +190,7 @@ final class PartitionServices {
         }
     }
 
-    /** Closes the partitions; completes when the next start has nothing to recover. */
+    /** Closes the partitions. Completes when the shutdown is clean, so that the next start needs no recovery. */
     CompletionStage<Void> stop(long brokerEpoch) {
         diskReserve.stop();
         checkpointer.stop();

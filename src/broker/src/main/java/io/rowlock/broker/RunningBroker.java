@@ -30,41 +30,45 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker with the threads and listeners that it has in a process of its own, or inside another one. Starting and stopping
- * block, and are not for event loops; one thread does both.
+ * A broker with its threads and listeners, in a node or embedded in an application. Starting and stopping block, so
+ * they must not run on an event loop. The same thread must do both.
  */
 public final class RunningBroker {
 
     private static final System.Logger LOG = System.getLogger(RunningBroker.class.getName());
-    /** An event loop that an owner's work holds up for so long meets a disk that stalls: it is then left alone for a while. */
+    /**
+     * If an owner's work blocks an event loop for this long, the disk is stalling. The owner then stays off the event
+     * loops for a while.
+     */
     private static final Duration STALL_THRESHOLD = Duration.ofMillis(50);
 
     private static final Duration STALL_BACKOFF = Duration.ofSeconds(5);
 
-    /** For how long a stop waits until others lead what this node led. */
+    /** How long a stop waits for this node's leaderships to move. */
     private static final Duration CONTROLLED_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration RESPONSE_DRAIN_TIMEOUT = Duration.ofSeconds(5);
-    /** For how long the start waits for groups to be loaded. */
+    /** How long the start waits for groups to load. */
     private static final Duration GROUP_LOAD_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Syncs wait for the disk and not for a processor, and a disk takes several at once. */
+    /** Syncs wait for the disk, not for a CPU, and a disk handles several at once. */
     private static final int SYNC_THREADS = 16;
 
     /**
-     * What the broker works with; all of it outlives the broker.
+     * The components that the broker uses. All of them outlive it.
      *
      * @param directory locked; the broker marks the clean shutdown when it has closed all logs
-     * @param membership joined; kept by the caller, who stops the broker when another process has its node id
-     * @param metadata shows the node's registration, or will once it is started
+     * @param membership already joined. The caller maintains it, and stops the broker if another process takes the node
+     *     id
+     * @param metadata contains the node's registration, or will once it is started
      */
     public record Dependencies(
             Vertx vertx, LogDirectory directory, Broker.Stores stores, Membership membership, MetadataCache metadata) {}
 
     /**
-     * Where to listen.
+     * The address of a listener.
      *
-     * @param name of the listener, as registered
+     * @param name the listener's name in the registration
      */
     public record Address(String name, String host, int port, ListenerSecurity security) {
         public Address(String name, String host, int port) {
@@ -74,7 +78,7 @@ public final class RunningBroker {
 
     private final List<AutoCloseable> threads = new ArrayList<>();
     private final List<KafkaListener> listeners = new ArrayList<>();
-    /** For timers and metrics, whose threads outlive the broker's. */
+    /** Guards timers and metric reads, whose threads outlive the broker's. */
     private final StopGate gate = new StopGate();
 
     private final Dependencies dependencies;
@@ -85,22 +89,23 @@ public final class RunningBroker {
     private final PeerReachability reachability;
     private @Nullable IsolationMonitor isolationMonitor;
 
-    private RunningBroker(Broker.Config config, Broker.Ports ports, Dependencies world, List<Address> clients) {
-        this.dependencies = world;
-        BrokerThreads workers = threads(config, gate.guard(new CallerLoopScheduler(world.vertx(), ports.scheduler())));
+    private RunningBroker(Broker.Config config, Broker.Ports ports, Dependencies dependencies, List<Address> clients) {
+        this.dependencies = dependencies;
+        BrokerThreads workers =
+                threads(config, gate.guard(new CallerLoopScheduler(dependencies.vertx(), ports.scheduler())));
         this.watch = new ThreadWatchdog(
-                ports.clock(), ports.scheduler(), VertxInternals.eventLoops(world.vertx()), workers.owners());
+                ports.clock(), ports.scheduler(), VertxInternals.eventLoops(dependencies.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
                 new Broker.Ports(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),
                 workers,
-                world.directory(),
-                world.stores(),
-                world.metadata(),
-                Broker.Lease.of(world.membership()));
+                dependencies.directory(),
+                dependencies.stores(),
+                dependencies.metadata(),
+                Broker.Lease.of(dependencies.membership()));
         this.reachability = new PeerReachability(
                 config.nodeId(),
-                world.metadata()::image,
+                dependencies.metadata()::image,
                 () -> peerListeners.stream()
                         .mapToInt(KafkaListener::connections)
                         .sum(),
@@ -109,7 +114,10 @@ public final class RunningBroker {
                 watch,
                 reachability,
                 new IsrReadiness(
-                        config.nodeId(), world.metadata()::image, world.membership()::brokerEpoch, broker::isOffline),
+                        config.nodeId(),
+                        dependencies.metadata()::image,
+                        dependencies.membership()::brokerEpoch,
+                        broker::isOffline),
                 broker::isKnownFenced,
                 network(config, ports, "rowlock-health"),
                 clients);
@@ -120,17 +128,20 @@ public final class RunningBroker {
                 dependencies.vertx(), ports.clock(), FetcherLimits.responseBytesMax(config.settings()), clientId);
     }
 
-    /** What is wrong with it, from the return of {@link #start} to the call of {@link #stop}. */
+    /** The health checks. They are valid from the return of {@link #start} until the call of {@link #stop}. */
     public BrokerHealth health() {
         return health;
     }
 
-    /** Has {@code trace} hear of requests from now on. */
+    /** Reports requests to {@code trace} from now on. */
     public void trace(RequestTrace trace) {
         broker.trace(trace);
     }
 
-    /** Tells what it does and has done. Any thread but event loops and owners: it waits for these a little. */
+    /**
+     * Writes the broker's metrics to {@code sink}. Waits briefly for event loops and owner threads, so it must not run
+     * on them.
+     */
     public void read(MetricSink sink) {
         gate.run(() -> {
             broker.read(sink);
@@ -142,13 +153,17 @@ public final class RunningBroker {
     /**
      * Opens the logs and the listeners; returns once clients are served. If it throws, it has closed all that it opened.
      *
-     * @param peers where other nodes connect; a broker without such an address is alone, and follows and elects nobody
+     * @param peers the peer listeners. A broker without one is a single node, and runs no replication or elections
      * @throws io.rowlock.net.server.ListenException if an address cannot be listened on
      */
     public static RunningBroker start(
-            Broker.Config config, Broker.Ports ports, Dependencies world, List<Address> peers, List<Address> clients)
+            Broker.Config config,
+            Broker.Ports ports,
+            Dependencies dependencies,
+            List<Address> peers,
+            List<Address> clients)
             throws Exception {
-        RunningBroker started = new RunningBroker(config, ports, world, clients);
+        RunningBroker started = new RunningBroker(config, ports, dependencies, clients);
         try {
             started.serve(config, ports, peers, clients);
         } catch (Exception e) {
@@ -163,8 +178,7 @@ public final class RunningBroker {
         Vertx vertx = dependencies.vertx();
         Membership member = dependencies.membership();
         broker.start();
-        // Others may connect as soon as the registration tells them where, and take a refusal for the end of this
-        // process.
+        // Peers may connect as soon as they see the registration, and they treat a refused connection as a crash.
         for (Address peer : peers) {
             peerListeners.add(open(broker.peerListener(vertx, peer)));
         }
@@ -191,7 +205,7 @@ public final class RunningBroker {
     private static void disconnectClients(List<KafkaListener> toClients) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "Others may have taken this node's place: clients' connections are ended, so that they turn to other nodes");
+                "This node may have been fenced: closing client connections, so that clients use other nodes");
         toClients.forEach(KafkaListener::closeConnections);
     }
 
@@ -201,16 +215,18 @@ public final class RunningBroker {
         return listener;
     }
 
-    /** Clients can wait for their groups as well as this node: it serves everything else meanwhile. */
+    /** Waits only briefly. Group members can retry, and the node serves all other requests meanwhile. */
     private static void awaitGroups(CompletionStage<Void> loaded) throws Exception {
         try {
             loaded.toCompletableFuture().get(GROUP_LOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.log(System.Logger.Level.WARNING, "Groups are still being loaded; their members are told to wait");
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Groups are still loading; their members receive a retriable error until that is done");
         }
     }
 
-    private BrokerThreads threads(Broker.Config config, Scheduler moments) {
+    private BrokerThreads threads(Broker.Config config, Scheduler shortTimers) {
         int processors = config.eventLoops();
         List<OwnerExecutor> owners = new ArrayList<>();
         for (int i = 0; i < Math.max(1, processors / 2); i++) {
@@ -223,7 +239,7 @@ public final class RunningBroker {
         threads.add(cleaners);
         return new BrokerThreads(
                 owners,
-                moments,
+                shortTimers,
                 pool("rowlock-sync", SYNC_THREADS),
                 pool("rowlock-disk", config.diskThreads()),
                 pool("rowlock-reader", Math.max(4, processors)),
@@ -245,7 +261,10 @@ public final class RunningBroker {
                 thrown);
     }
 
-    /** Hands over to other nodes, closes the listeners and the logs; returns once everything acknowledged is safe. */
+    /**
+     * Runs a controlled shutdown, then closes the listeners and the logs. Returns when all acknowledged records are
+     * durable.
+     */
     public void stop() throws Exception {
         watch.stop();
         IsolationMonitor watching = isolationMonitor;
@@ -260,7 +279,7 @@ public final class RunningBroker {
         listeners.clear();
         await(broker.stop(dependencies.membership().brokerEpoch()));
         gate.close();
-        // A pool hands its results to owners, so that owners end last.
+        // Pools pass their results to the owners, so the owners stop last.
         for (int i = threads.size() - 1; i >= 0; i--) {
             threads.get(i).close();
         }

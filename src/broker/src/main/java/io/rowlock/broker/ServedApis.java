@@ -72,7 +72,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The one declaration of what a node serves, and of what its handlers work on. */
+/** Declares the APIs that a node serves, and wires up their handlers. */
 final class ServedApis {
 
     private final Broker.Config config;
@@ -91,10 +91,10 @@ final class ServedApis {
     private final ApiTable.Builder apis = new ApiTable.Builder();
 
     /**
-     * @param image the newest
-     * @param sendsClientsAway whether others may have taken this node's place
-     * @param fetchSessions those of all clients' connections
-     * @param replicaSessions those of all other nodes
+     * @param image supplies the latest metadata
+     * @param shouldDisconnectClients whether this node may have been fenced
+     * @param fetchSessions the quota shared by all client connections
+     * @param replicaSessions the quota shared by all peers
      */
     ServedApis(
             Broker.Config config,
@@ -102,10 +102,10 @@ final class ServedApis {
             Broker.Stores stores,
             BrokerThreads threads,
             DynamicBrokerSettings liveSettings,
-            PartitionServices upkeep,
+            PartitionServices partitionServices,
             GroupCoordinator groups,
             Supplier<MetadataImage> image,
-            BooleanSupplier sendsClientsAway,
+            BooleanSupplier shouldDisconnectClients,
             ServedTopics served,
             FetchSessionQuota fetchSessions,
             FetchSessionQuota replicaSessions) {
@@ -114,17 +114,17 @@ final class ServedApis {
         this.stores = stores;
         this.threads = threads;
         this.liveSettings = liveSettings;
-        this.partitionServices = upkeep;
-        this.partitions = upkeep.partitions();
+        this.partitionServices = partitionServices;
+        this.partitions = partitionServices.partitions();
         this.groups = groups;
         this.image = image;
-        this.shouldDisconnectClients = sendsClientsAway;
+        this.shouldDisconnectClients = shouldDisconnectClients;
         this.served = served;
         this.fetchSessions = fetchSessions;
         this.replicaSessions = replicaSessions;
     }
 
-    /** To be called once. */
+    /** Builds the table. Call it once. */
     ApiTable table(String clusterId, NodeDescription node) {
         serveRecords();
         serveCluster();
@@ -140,17 +140,21 @@ final class ServedApis {
         apis.serve(key, AuthorizationRule.inHandler(), handler, ListenerKind.CLIENT);
     }
 
-    /** As {@link #serveClientApi}, for what clients do with the answer: they turn to the nodes that it names. */
+    /**
+     * Serves an API whose response directs clients to nodes. A node that may have been fenced disconnects the client
+     * instead.
+     */
     private void serveDiscoveryApi(ApiKey key, ApiHandler<?, ?> handler) {
         serveClientApi(key, new DisconnectWhenIsolated<>(handler, request -> shouldDisconnectClients.getAsBoolean()));
     }
 
     private void serveRecords() {
         BrokerSettings settings = config.settings();
-        BatchValidationPool opener = new BatchValidationPool(threads.validators(), ports.clock());
+        BatchValidationPool validationPool = new BatchValidationPool(threads.validators(), ports.clock());
         LeaderHints hints = new LeaderHints(image);
         ReplicationCheck followers = new ReplicationCheck(image);
-        ProduceHandler produce = new ProduceHandler(partitions, ports.clock(), opener, settings.validatesEveryRecord());
+        ProduceHandler produce =
+                new ProduceHandler(partitions, ports.clock(), validationPool, settings.validatesEveryRecord());
         serveClientApi(
                 ApiKey.PRODUCE,
                 new DisconnectWhenIsolated<>(

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks every thread that others wait for to do nothing, once a second, and measures when it comes to it: that is how long it keeps
- * everybody waiting. Thread-safe.
+ * Detects hung event loops and owner threads. Submits an empty task to each once per second, and measures how long it
+ * waits. Thread-safe.
  */
 final class ThreadWatchdog {
 
@@ -31,13 +31,13 @@ final class ThreadWatchdog {
 
     /**
      * @param loops event loops
-     * @param owners of partitions
+     * @param owners owner threads of partitions
      */
     ThreadWatchdog(Clock clock, Scheduler scheduler, List<? extends Executor> loops, List<? extends Executor> owners) {
         this.clock = clock;
         this.scheduler = scheduler;
         this.watched = Stream.concat(
-                        named("event loop ", loops, loopDelays), named("owner of partitions ", owners, ownerDelays))
+                        named("event loop ", loops, loopDelays), named("partition owner thread ", owners, ownerDelays))
                 .toList();
     }
 
@@ -61,7 +61,7 @@ final class ThreadWatchdog {
         }
     }
 
-    /** Which thread has done nothing for longer than {@code limit} of what it was asked to, in one sentence; null if none. */
+    /** Describes a thread that has made no progress for longer than {@code limit}, or returns null. */
     @Nullable
     String stuckThread(Duration limit) {
         if (stopped) {
@@ -82,7 +82,7 @@ final class ThreadWatchdog {
 
     private static String describeStuck(String thread, long nanos) {
         return thread + " has hung for " + Duration.ofNanos(nanos).toSeconds()
-                + " s; a thread dump (jstack) tells where";
+                + " s; take a thread dump (jstack) to see where";
     }
 
     void read(MetricSink sink) {
@@ -90,7 +90,7 @@ final class ThreadWatchdog {
         sink.histogram(BrokerMetrics.OWNER_DELAYS, ownerDelays);
     }
 
-    /** One thread, asked again only when it has done what it was asked. */
+    /** One monitored thread, with at most 1 probe outstanding. */
     private final class Watched {
         private final String name;
         private final Executor thread;

@@ -1,4 +1,4 @@
-/** The engine of a node, put together: plain Java, without Quarkus and without SQL. */
+/** Assembles the broker of a node. Plain Java, without Quarkus or SQL. */
 @NullMarked
 package io.rowlock.broker;
 

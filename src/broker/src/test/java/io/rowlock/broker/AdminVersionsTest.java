@@ -75,7 +75,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every version of the APIs that operators' tools use for partitions and replicas, also where the answer is an error. */
+/** Every version of the admin APIs for partitions and replicas, including error responses. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AdminVersionsTest {
@@ -164,7 +164,7 @@ class AdminVersionsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void isAnsweredWithSense(ApiKey api, int version) throws IOException {
+    void returnsAValidResponse(ApiKey api, int version) throws IOException {
         switch (api) {
             case CREATE_PARTITIONS -> createsPartitions(version);
             case DESCRIBE_LOG_DIRS -> describesTheDirectory(version);

@@ -5,7 +5,7 @@ import io.rowlock.broker.partition.Partition;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a simulation sees of a broker that nobody else does. */
+/** Gives simulations access to a broker's package-private state. */
 public final class BrokerAccess {
     private BrokerAccess() {}
 

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A client of one connection that asks one thing after the other, in versions that name topics by id. */
+/** A synchronous client on one connection. It uses the API versions with topic ids. */
 final class BrokerClient implements AutoCloseable {
 
     static final int FETCH_VERSION = 17;

@@ -41,7 +41,7 @@ class BrokerTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void whatWasAcknowledgedIsReadInOrderAlsoAfterARestart(Durability durability) throws Exception {
+    void acknowledgedRecordsAreReadInOrderAfterARestart(Durability durability) throws Exception {
         try (BrokerInProcess broker = new BrokerInProcess(data, store, durability, Map.of())) {
             produce(broker, 0, RECORDS);
             assertThat(consume(broker, RECORDS)).isEqualTo(values(0, RECORDS));
@@ -53,7 +53,7 @@ class BrokerTest {
     }
 
     @Test
-    void aTopicWhoseSettingsNobodyUnderstandsKeepsNoOtherFromBeingServed() throws Exception {
+    void aTopicWithUnknownSettingsDoesNotAffectOtherTopics() throws Exception {
         NewTopic odd =
                 new NewTopic(new UUID(1, 2), "odd", false, List.of(List.of(1)), Map.of("segment.bytes", "plenty"));
         store.createTopics(List.of(odd)).toCompletableFuture().join();

@@ -74,7 +74,7 @@ class CompressionTypeTest extends OnOneBroker {
     }
 
     @Test
-    void everyCodecBecomesTheTopics() throws IOException {
+    void everyCodecIsConvertedToTheTopicsCodec() throws IOException {
         for (String choice : List.of("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd")) {
             UUID id = topic(1, Map.of("compression.type", choice));
             long expected = 0;
@@ -102,7 +102,7 @@ class CompressionTypeTest extends OnOneBroker {
     }
 
     @Test
-    void aTopicThatSaysNothingHasWhatTheNodeSays() throws IOException {
+    void aTopicWithoutACodecUsesTheBrokerDefault() throws IOException {
         UUID id = topic(1, Map.of());
         client().append(id, 0, 10);
         assertThat(batches(id, 0)).extracting(RecordBatch::compressionType).containsExactly(CompressionType.LZ4);
@@ -163,7 +163,7 @@ class CompressionTypeTest extends OnOneBroker {
 
     /** More than may be held at once, so that most of them wait for others to be in the log. */
     @Test
-    void oneRequestMayHoldMoreThanIsOpenedAtOnce() throws IOException {
+    void oneRequestMayExceedTheValidationMemoryLimit() throws IOException {
         int partitions = 150;
         UUID id = topic(partitions, Map.of("compression.type", "uncompressed"));
         List<PartitionProduceData> data = new ArrayList<>();
@@ -182,7 +182,7 @@ class CompressionTypeTest extends OnOneBroker {
     }
 
     @Test
-    void theTopicsLimitHoldsBeforeAndAfter() throws IOException {
+    void theSizeLimitAppliesBeforeAndAfterRecompression() throws IOException {
         int plain = records(CompressionType.NONE, 1, 5000).build().readableBytes();
         for (int limit : new int[] {plain - 1, plain, plain + 1}) {
             UUID id =
@@ -200,7 +200,7 @@ class CompressionTypeTest extends OnOneBroker {
     }
 
     @Test
-    void whatCannotBeOpenedIsRefusedAndLeavesNothing() throws IOException {
+    void aBatchThatCannotBeDecompressedIsRejected() throws IOException {
         UUID id = topic(1, Map.of("compression.type", "zstd"));
         ByteBuf bad = records(CompressionType.GZIP, 10, 100).build();
         bad.setByte(RecordBatch.HEADER_BYTES, 7);
@@ -215,7 +215,7 @@ class CompressionTypeTest extends OnOneBroker {
     }
 
     @Test
-    void withTheBrokersTimeToo() throws IOException {
+    void worksWithLogAppendTime() throws IOException {
         UUID id = topic(1, Map.of("compression.type", "snappy", "message.timestamp.type", "LogAppendTime"));
         PartitionProduceResponse answer = client().produce(toProduce(id, 0, -1, records(CompressionType.NONE, 3, 10)));
         RecordBatch batch = batches(id, 0).get(0);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A scheduler whose tasks of the far future come when a test wants them. Thread-safe. */
+/** A scheduler that runs tasks with long delays when a test triggers them. Thread-safe. */
 final class DistantTimers implements Scheduler {
     private static final Duration DISTANT = Duration.ofMinutes(5);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What settings do that are changed while a broker runs. */
+/** The effect of settings that change while a broker runs. */
 @Timeout(180)
 class DynamicSettingsTest {
 
@@ -70,7 +70,7 @@ class DynamicSettingsTest {
     }
 
     @Test
-    void theNearestSettingDecidesWhatATopicTakes() throws IOException {
+    void theMostSpecificSettingWins() throws IOException {
         try (BrokerInProcess broker = broker(Map.of("message.max.bytes", "4000"));
                 BrokerClient client = new BrokerClient(broker)) {
             UUID topic = client.create("t", 1, Map.of());
@@ -116,7 +116,7 @@ class DynamicSettingsTest {
 
     /** A batch that is sent again has the offset it had, for as long as its producer is remembered. */
     @Test
-    void producersAreForgottenAfterTheTimeOfTheMoment() throws IOException {
+    void producerExpirationFollowsTheCurrentSetting() throws IOException {
         RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE)
                 .producer(4711, (short) 0, 0)
                 .add(1_700_000_000_000L, null, new byte[10]);
@@ -145,7 +145,7 @@ class DynamicSettingsTest {
     }
 
     @Test
-    void theNumberOfConnectionsIsThatOfTheMoment() throws IOException {
+    void theConnectionLimitFollowsTheCurrentSetting() throws IOException {
         try (BrokerInProcess broker = broker(Map.of());
                 BrokerClient first = new BrokerClient(broker)) {
             change(first, BROKER, "1", SET, "max.connections", "1");
@@ -164,7 +164,7 @@ class DynamicSettingsTest {
 
     /** Another version took it, or somebody wrote it by SQL. */
     @Test
-    void whatTheMetadataHoldsAndNobodyUnderstandsIsLeftOut() throws Exception {
+    void unsupportedStoredSettingsAreIgnored() throws Exception {
         store.alterConfigs(List.of(new ConfigChange(
                         new ConfigResource.AllNodes(),
                         (current, overrides) -> new Decision.Replace(Map.of(

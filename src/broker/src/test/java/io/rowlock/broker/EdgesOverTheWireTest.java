@@ -68,7 +68,7 @@ class EdgesOverTheWireTest {
 
     /** KIP-320: a restart gives the partition a new epoch. */
     @Test
-    void anEpochThatIsOverIsFencedAndOneToComeIsUnknown(@TempDir Path data) throws IOException {
+    void anOldEpochIsFencedAndAFutureOneIsUnknown(@TempDir Path data) throws IOException {
         UUID id;
         int before;
         try (BrokerInProcess broker = new BrokerInProcess(data, store, Durability.FSYNC, Map.of());
@@ -104,7 +104,7 @@ class EdgesOverTheWireTest {
 
     /** It may be in the log all the same, and with a disk that wakes up it is. */
     @Test
-    void waitingForTheDiskEndsWhenTheProducersTimeIsUp(@TempDir Path data) throws IOException {
+    void aProduceOnAStalledDiskTimesOut(@TempDir Path data) throws IOException {
         try (BrokerInProcess broker = new BrokerInProcess(data, store, Durability.FSYNC, Map.of());
                 BrokerClient client = new BrokerClient(broker)) {
             UUID id = client.create("t", 1, Map.of());

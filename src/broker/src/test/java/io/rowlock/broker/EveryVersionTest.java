@@ -87,7 +87,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every version of every API that the broker advertises, answered with sense, also where it answers with an error. */
+/** Every advertised version of every API returns a valid response, including on errors. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryVersionTest {
@@ -181,7 +181,7 @@ class EveryVersionTest {
     }
 
     @Test
-    void exactlyThatIsAdvertised() throws IOException {
+    void advertisesExactlyTheTestedVersions() throws IOException {
         ApiVersionsResponse response = ask(ApiKey.API_VERSIONS, 4, versionsRequest());
         assertThat(response.apiKeys()).hasSameSizeAs(ADVERTISED).allSatisfy(api -> {
             ApiKey key = Objects.requireNonNull(ApiKey.forId(api.apiKey()));
@@ -193,7 +193,7 @@ class EveryVersionTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void isAnsweredWithSense(ApiKey api, int version) throws IOException {
+    void returnsAValidResponse(ApiKey api, int version) throws IOException {
         switch (api) {
             case PRODUCE -> produces(version);
             case FETCH -> fetches(version);

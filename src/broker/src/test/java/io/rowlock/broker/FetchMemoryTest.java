@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the fetches of all clients together may keep note of. */
+/** The limit on partitions in the fetch sessions of all clients. */
 @Timeout(180)
 class FetchMemoryTest {
     private static final short VERSION = 12;
@@ -84,7 +84,7 @@ class FetchMemoryTest {
     }
 
     @Test
-    void aSessionBeyondTheBoundIsNotKeptAndItsPartitionsAreAnsweredAllTheSame() throws IOException {
+    void aFetchOverTheQuotaIsServedWithoutASession() throws IOException {
         assertThat(ask(client, fetch(0, 0, 0, PARTITIONS_MAX - 1)).sessionId()).isPositive();
         FetchResponse tooMany = ask(client, fetch(0, 0, 0, 2));
         assertThat(tooMany.sessionId()).isZero();
@@ -94,7 +94,7 @@ class FetchMemoryTest {
     }
 
     @Test
-    void aSessionThatGrowsBeyondTheBoundIsEndedAndGivesBackWhatItHad() throws IOException {
+    void aSessionThatOutgrowsTheQuotaIsClosedAndReleased() throws IOException {
         int session = ask(client, fetch(0, 0, 0, PARTITIONS_MAX - 1)).sessionId();
         assertThat(ask(client, fetch(session, 1, 9, 10)).errorCode()).isZero();
         assertThat(ask(client, fetch(session, 2, 10, 11)).errorCode())
@@ -103,7 +103,7 @@ class FetchMemoryTest {
     }
 
     @Test
-    void aConnectionThatEndsGivesBackWhatItsSessionsHad() throws IOException {
+    void aClosedConnectionReleasesItsQuota() throws IOException {
         try (RawClient other = new RawClient(broker.port())) {
             assertThat(ask(other, fetch(0, 0, 0, PARTITIONS_MAX)).sessionId()).isPositive();
             assertThat(ask(client, fetch(0, 0, 0, 1)).sessionId()).isZero();

@@ -79,7 +79,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void aSessionTellsOnlyWhatChanged() throws IOException {
+    void aSessionReturnsOnlyChangedPartitions() throws IOException {
         UUID id = topic(3);
         client().append(id, 0, 10);
         FetchResponse full = begin(toFetch(inTopic(id, fetchAt(0, 0), fetchAt(1, 0), fetchAt(2, 0))));
@@ -125,7 +125,7 @@ class FetchTest extends OnOneBroker {
 
     /** As Apache Kafka tells it: an empty list where somebody looked, and where there is no partition; null elsewhere. */
     @Test
-    void abortedTransactionsAreToldAsKafkaTellsThem() throws IOException {
+    void abortedTransactionsAreReportedAsInKafka() throws IOException {
         UUID id = topic(1);
         FetchRequest found = toFetch(inTopic(id, fetchAt(0, 0)));
         assertThat(only(client().fetch(found)).abortedTransactions()).isNull();
@@ -188,7 +188,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void aConnectionThatBeginsSessionAfterSessionEndsItsOwn() throws IOException {
+    void aConnectionWithTooManySessionsEvictsItsOwn() throws IOException {
         UUID id = topic(1);
         List<FetchResponse> begun = new ArrayList<>();
         for (int i = 0; i < 3 * SESSIONS; i++) {
@@ -283,7 +283,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void aTopicThatIsMadeAnewIsFoundByItsNameInTheSameSession() throws IOException {
+    void aRecreatedTopicIsFoundByNameInTheSameSession() throws IOException {
         UUID old = client().create("phoenix", 1, Map.of());
         client().append(old, 0, 10);
         FetchRequest byName = new FetchRequest()
@@ -329,7 +329,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void partitionsTakeTurnsWhereAnAnswerHasRoomForOne() throws IOException {
+    void partitionsRotateIfOnlyOneFitsIntoAResponse() throws IOException {
         UUID id = topic(3);
         for (int partition = 0; partition < 3; partition++) {
             client().append(id, partition, 1000);
@@ -375,7 +375,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void whatLiesInClosedSegmentsIsReadToo() throws IOException {
+    void readsClosedSegments() throws IOException {
         UUID id = topic(1);
         int records = 12;
         for (int i = 0; i < records; i++) {
@@ -394,7 +394,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void aPartitionThatCannotBeReadHoldsUpNoOther() throws IOException {
+    void anUnreadablePartitionDoesNotAffectOthers() throws IOException {
         UUID damaged = client().create("damaged", 1, Map.of("segment.bytes", "1048576"));
         UUID whole = topic(1);
         for (int i = 0; i < 4; i++) {
@@ -416,7 +416,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
-    void aClientThatClaimsToBeAReplicaIsRefused() throws IOException {
+    void aClientThatClaimsToBeAReplicaIsRejected() throws IOException {
         UUID id = topic(1);
         FetchRequest replica = toFetch(inTopic(id, fetchAt(0, 0)));
         replica.replicaState().setReplicaId(1);

@@ -169,7 +169,7 @@ class GroupMembersTest {
     }
 
     @Test
-    void theyShareAndShareAnewWhenOneLeaves() throws Exception {
+    void membersRebalanceWhenOneLeaves() throws Exception {
         try (BrokerInProcess broker = broker()) {
             Member leader = new Member(broker);
             Member follower = new Member(broker);
@@ -186,7 +186,7 @@ class GroupMembersTest {
     }
 
     @Test
-    void whoWaitsIsToldWhenTheBrokerStops() throws Exception {
+    void waitingMembersGetAResponseWhenTheBrokerStops() throws Exception {
         Member member;
         try (BrokerInProcess broker = broker()) {
             member = new Member(broker);

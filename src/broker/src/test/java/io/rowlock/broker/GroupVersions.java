@@ -32,7 +32,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Groups of one member, in every version of the APIs of members and of whoever looks after groups. */
+/** Tests groups with one member in every version of the member and admin APIs. */
 final class GroupVersions {
 
     private static final byte[] METADATA = {0, 1, 2};

@@ -53,7 +53,7 @@ class GroupsTest {
     }
 
     @Test
-    void consumersShareTheWorkAndComeBackWhereTheyWere() throws Exception {
+    void consumersSharePartitionsAndResumeAtTheirOffsets() throws Exception {
         try (BrokerInProcess broker = start()) {
             produce(broker);
             Set<String> read = new HashSet<>();

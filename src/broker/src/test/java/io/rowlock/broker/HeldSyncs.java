@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** Runs syncs elsewhere, but for as long as a test holds them. Thread-safe. */
+/** Runs syncs on another executor, and lets a test delay them. Thread-safe. */
 final class HeldSyncs implements Executor {
     private final Executor elsewhere;
     private final List<Runnable> waiting = new ArrayList<>();

@@ -23,7 +23,7 @@ class IsolationMonitorTest {
     }
 
     @Test
-    void looksAgainWhateverIsThrown() {
+    void keepsCheckingAfterAnException() {
         IsolationMonitor failing = new IsolationMonitor(
                 () -> {
                     throw new StackOverflowError("simulated");
@@ -39,7 +39,7 @@ class IsolationMonitorTest {
 
     /** Whoever comes back has a reason: it must not be sent away again and again. */
     @Test
-    void clientsAreSentAwayOnceEachTime() {
+    void clientsAreDisconnectedOncePerIsolation() {
         watch.start();
         assertThat(sentAwayAfter(false)).isZero();
         assertThat(sentAwayAfter(true)).isEqualTo(1);

@@ -70,7 +70,7 @@ class MovedPartitionsTest {
     }
 
     @Test
-    void aPartitionGoesWithItsRecordsAndComesBack() throws IOException {
+    void aPartitionIsReassignedWithItsRecordsAndBack() throws IOException {
         try (ClusterInProcess cluster = new ClusterInProcess(data, 3, Durability.ASYNC, Map.of())) {
             TopicInfo topic = cluster.create(1, List.of(1), Map.of("min.insync.replicas", "2"));
             assertThat(produced(cluster, 1, topic, 20)).isTrue();
@@ -91,7 +91,7 @@ class MovedPartitionsTest {
     /** A rate of nothing holds a new replica for ever, whichever end has it, and hinders no other. */
     @ParameterizedTest
     @CsvSource({"leader,0:1", "follower,0:3"})
-    void aThrottleHoldsBackNewReplicasAlone(String end, String replicas) throws IOException {
+    void aThrottleLimitsOnlyNewReplicas(String end, String replicas) throws IOException {
         Map<String, String> settings = Map.of(end + ".replication.throttled.rate", "0");
         try (ClusterInProcess cluster = new ClusterInProcess(data, 3, Durability.ASYNC, settings)) {
             Map<String, String> throttled =

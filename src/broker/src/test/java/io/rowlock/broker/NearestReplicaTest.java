@@ -122,7 +122,7 @@ class NearestReplicaTest {
     }
 
     @Test
-    void aFollowerShowsRecordsAsSoonAsAllHaveThem() throws IOException {
+    void aFollowerServesRecordsAsSoonAsTheyAreCommitted() throws IOException {
         for (int offset = 0; offset < 3; offset++) {
             int waiting = follower.send(
                     ApiKey.FETCH,
@@ -137,7 +137,7 @@ class NearestReplicaTest {
     }
 
     @Test
-    void aFollowerShowsNothingThatNotAllHave() throws IOException {
+    void aFollowerServesNothingAboveTheHighWatermark() throws IOException {
         append(ALL);
         cluster.node(3).cut();
         try {
@@ -156,7 +156,7 @@ class NearestReplicaTest {
     }
 
     @Test
-    void aFollowerServesNobodyWhoWasNotSentThere() throws IOException {
+    void aFollowerRejectsConsumersThatWereNotRedirected() throws IOException {
         append(ALL);
         assertThat(error(only(follower.fetch(from("", 0))))).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         int epoch = cluster.partition(topic.id(), 0).leaderEpoch();

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Committed offsets without membership in a group, in every version of the APIs that keep, tell and forget them. */
+/** Tests offsets without group membership in every version of the commit, fetch and delete APIs. */
 final class OffsetVersions {
 
     /** How a request is asked and answered. */

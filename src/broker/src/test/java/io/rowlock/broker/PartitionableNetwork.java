@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A node's way to the others, which a test cuts and heals. */
+/** A node's network to its peers, which a test can partition and heal. */
 final class PartitionableNetwork implements PeerNetwork {
 
     private final PeerNetwork network;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What other nodes meet, by the connection that nodes use. */
+/** The peer listener, tested through the connection class that nodes use. */
 @Timeout(180)
 class PeerListenerTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -50,7 +50,7 @@ class PeerListenerTest {
     }
 
     @Test
-    void servesWhatNodesAskAndNotWhatClientsAsk() throws Exception {
+    void servesPeerApisButNotClientApis() throws Exception {
         try (BrokerInProcess broker = new BrokerInProcess(data, store, Durability.ASYNC, Map.of())) {
             PeerConnection peer = connect(broker, broker.openPeerListener());
             assertThat(served(peer)).contains(ApiKey.API_VERSIONS.id()).doesNotContain(ApiKey.PRODUCE.id());
@@ -61,7 +61,7 @@ class PeerListenerTest {
     }
 
     @Test
-    void clientsThatTakeAllTheirConnectionsShutNoNodeOut() throws Exception {
+    void theClientConnectionLimitDoesNotAffectPeers() throws Exception {
         try (BrokerInProcess broker =
                         new BrokerInProcess(data, store, Durability.ASYNC, Map.of("max.connections", "1"));
                 BrokerClient only = new BrokerClient(broker)) {

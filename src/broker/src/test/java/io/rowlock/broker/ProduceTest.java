@@ -66,7 +66,7 @@ class ProduceTest extends OnOneBroker {
     }
 
     @Test
-    void whatIsWrongIsRefusedAndLeavesNothingBehind() throws IOException {
+    void anInvalidBatchIsRejectedAndNotAppended() throws IOException {
         UUID id = topic(1, Map.of("max.message.bytes", "1000"));
         ByteBuf damaged = batch(10).build();
         damaged.setByte(damaged.writerIndex() - 1, 7);
@@ -89,7 +89,7 @@ class ProduceTest extends OnOneBroker {
     }
 
     @Test
-    void aRecordAtFaultIsNamed() throws IOException {
+    void theResponseNamesAnInvalidRecord() throws IOException {
         UUID id = topic(1, Map.of("message.timestamp.before.max.ms", "1000000"));
         long now = new SystemClock().wallMillis();
         RecordBatchBuilder records = new RecordBatchBuilder(CompressionType.GZIP)
@@ -105,7 +105,7 @@ class ProduceTest extends OnOneBroker {
     }
 
     @Test
-    void partitionsOfOneRequestAreAnsweredEachForItself() throws IOException {
+    void eachPartitionGetsItsOwnResult() throws IOException {
         UUID id = topic(6, Map.of());
         List<PartitionProduceData> data = new ArrayList<>();
         for (int partition = 0; partition < 8; partition++) {
@@ -147,7 +147,7 @@ class ProduceTest extends OnOneBroker {
     }
 
     @Test
-    void withoutAcksNothingIsAnsweredButAnErrorClosesTheConnection() throws IOException {
+    void acksZeroGetsNoResponseAndAnErrorClosesTheConnection() throws IOException {
         UUID id = topic(1, Map.of());
         client().send(ApiKey.PRODUCE, VERSION, toProduce(id, 0, 0, batch(1)));
         assertThat(client().append(id, 0, 1)).isEqualTo(1);
@@ -158,7 +158,7 @@ class ProduceTest extends OnOneBroker {
     }
 
     @Test
-    void aTopicMayTakeTheTimeOfTheBroker() throws IOException {
+    void aTopicMayUseLogAppendTime() throws IOException {
         UUID id = topic(1, Map.of("message.timestamp.type", "LogAppendTime"));
         long before = new SystemClock().wallMillis();
         PartitionProduceResponse answer = client().produce(toProduce(id, 0, -1, batch(1)));
@@ -192,7 +192,7 @@ class ProduceTest extends OnOneBroker {
     }
 
     @Test
-    void aPartitionThatIsAskedForTwiceIsRefusedOnce() throws IOException {
+    void aRepeatedPartitionGetsOneError() throws IOException {
         String name = "twice";
         client().create(name, 2, Map.of());
         ListOffsetsPartition first = new ListOffsetsPartition().setTimestamp(-1);

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader answers to followers, byte by byte: node 1 is a broker, and the test is node 2. */
+/** A leader's responses to followers, at the protocol level. Node 1 is a broker, and the test is node 2. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReplicaFetchTest {
@@ -176,7 +176,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void saysThatItServesOnlyTheVersionsThatCarryABrokerEpoch() throws IOException {
+    void advertisesOnlyVersionsWithABrokerEpoch() throws IOException {
         follower.send(
                 ApiKey.API_VERSIONS,
                 4,
@@ -205,7 +205,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void refusesWhoIsNoReplicaOfThisCluster() throws IOException {
+    void rejectsAReplicaOutsideThisCluster() throws IOException {
         UUID id = topic(1);
         FetchPartition from = at(0, 0, leaderEpoch(id), -1);
         assertThat(refusal(BrokerClient.toFetch(inTopic(id, from)))).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
@@ -233,7 +233,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void readsWhatNoConsumerSeesYet() throws IOException {
+    void readsAboveTheHighWatermark() throws IOException {
         UUID id = topic(1);
         append(id, 0);
         PartitionData toFollower = only(fetch(toFetch(id, at(0, 0, leaderEpoch(id), -1))));
@@ -255,7 +255,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void tellsWhereTheLogsPart() throws IOException {
+    void returnsTheDivergingEpoch() throws IOException {
         UUID id = topic(1);
         append(id, 0);
         int epoch = leaderEpoch(id);
@@ -272,7 +272,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void tellsWithAnOffsetOutOfRangeWhereTheLogBegins() throws IOException {
+    void offsetOutOfRangeIncludesTheLogStartOffset() throws IOException {
         UUID id = topic(1);
         append(id, 0);
         PartitionData beyond = only(fetch(toFetch(id, at(0, 2, leaderEpoch(id), -1))));
@@ -282,7 +282,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void leavesAPartitionAloneUntilItsRecordsAreDealtWith() throws IOException {
+    void skipsASentPartitionUntilItIsRequestedAgain() throws IOException {
         UUID id = topic(2);
         int epoch = leaderEpoch(id);
         append(id, 0);
@@ -299,7 +299,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void whatIsWrongIsToldOnceUntilThePartitionIsNamedAnew() throws IOException {
+    void anErrorIsSentOnceUntilThePartitionIsRequestedAgain() throws IOException {
         UUID id = topic(2);
         int epoch = leaderEpoch(id);
         FetchResponse full = begin(id, at(0, 0, epoch + 1, -1), at(1, 0, epoch, -1));
@@ -368,7 +368,7 @@ class ReplicaFetchTest {
     }
 
     @Test
-    void tellsHowFarAllAreAlsoWhereNothingIsWritten() throws IOException {
+    void sendsTheHighWatermarkWithoutNewRecords() throws IOException {
         UUID id = topic(1);
         int epoch = leaderEpoch(id);
         append(id, 0);

@@ -112,7 +112,7 @@ class ReplicationTest {
     }
 
     @Test
-    void whatIsAcknowledgedByAllIsOnAllDisks() throws IOException {
+    void acksAllRecordsAreOnAllDisks() throws IOException {
         try (ClusterInProcess cluster = cluster(3, Durability.FSYNC, Map.of())) {
             TopicInfo topic = cluster.create(1, List.of(1, 2, 3), Map.of());
             assertThat(topic.partitions().get(0).inSyncReplicas()).containsExactlyInAnyOrder(1, 2, 3);
@@ -122,7 +122,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerThatWasAwayCatchesUpAndIsInSyncAgain() throws IOException {
+    void aFollowerThatWasDownCatchesUpAndRejoinsTheIsr() throws IOException {
         try (ClusterInProcess cluster = cluster(3, Durability.ASYNC, Map.of())) {
             TopicInfo topic = cluster.create(1, List.of(1, 2, 3), Map.of());
             produceAll(cluster, LEADER, topic, 0, 5);
@@ -140,7 +140,7 @@ class ReplicationTest {
     }
 
     @Test
-    void followersGoOnWithTheNextLeader() throws IOException {
+    void followersSwitchToTheNextLeader() throws IOException {
         try (ClusterInProcess cluster = cluster(3, Durability.ASYNC, Map.of())) {
             TopicInfo topic = cluster.create(1, List.of(1, 2, 3), Map.of());
             produceAll(cluster, LEADER, topic, 0, 5);
@@ -154,7 +154,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aDeposedLeaderCutsWhatNobodyElseHas() throws IOException {
+    void aFencedLeaderTruncatesUnreplicatedRecords() throws IOException {
         try (ClusterInProcess cluster = cluster(2, Durability.ASYNC, PATIENT)) {
             TopicInfo topic = cluster.create(1, List.of(1, 2), Map.of());
             produceAll(cluster, LEADER, topic, 0, 5);
@@ -170,7 +170,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerWithASlowDiskHoldsUpNoOther() throws IOException {
+    void aFollowerWithASlowDiskDoesNotDelayOthers() throws IOException {
         try (ClusterInProcess cluster = cluster(3, Durability.FSYNC, PATIENT)) {
             TopicInfo everywhere = cluster.create(1, List.of(1, 2, 3), Map.of());
             TopicInfo elsewhere = cluster.create(1, List.of(1, 2), Map.of());
@@ -187,7 +187,7 @@ class ReplicationTest {
 
     /** What a node may hold of batches that it wrote anew is bounded, and one that waits for a follower is in the log. */
     @Test
-    void batchesThatWaitForAFollowerKeepNoOtherFromBeingOpened() throws IOException {
+    void batchesThatAwaitReplicationDoNotBlockValidation() throws IOException {
         try (ClusterInProcess cluster = cluster(2, Durability.ASYNC, PATIENT);
                 BrokerClient waiting = new BrokerClient(cluster.node(LEADER));
                 BrokerClient other = new BrokerClient(cluster.node(LEADER))) {
@@ -208,7 +208,7 @@ class ReplicationTest {
 
     /** KIP-207: its predecessor may have told clients of more than it knows to be confirmed. */
     @Test
-    void aNewLeaderTellsNoEndBeforeItKnowsIt() throws IOException {
+    void aNewLeaderReturnsNoLatestOffsetBeforeItKnowsTheHighWatermark() throws IOException {
         try (ClusterInProcess cluster = cluster(3, Durability.ASYNC, PATIENT)) {
             TopicInfo topic = cluster.create(1, List.of(1, 2, 3), Map.of());
             cluster.node(3).cut();
@@ -227,7 +227,7 @@ class ReplicationTest {
 
     /** KIP-734: the newest record that consumers see, while newer ones wait for a follower. */
     @Test
-    void theLargestTimestampIsOneThatAllHave() throws IOException {
+    void maxTimestampConsidersOnlyCommittedRecords() throws IOException {
         try (ClusterInProcess cluster = cluster(2, Durability.ASYNC, PATIENT);
                 BrokerClient client = new BrokerClient(cluster.node(LEADER))) {
             TopicInfo topic = cluster.create(1, List.of(1, 2), Map.of());
@@ -247,7 +247,7 @@ class ReplicationTest {
     }
 
     @Test
-    void whatWasDeletedStaysSoWhoeverLeadsNext() throws IOException {
+    void deletedRecordsStayDeletedAfterALeaderChange() throws IOException {
         try (ClusterInProcess cluster = cluster(2, Durability.ASYNC, Map.of())) {
             TopicInfo topic = cluster.create(1, List.of(1, 2), Map.of());
             produceAll(cluster, LEADER, topic, 0, 5);
@@ -270,7 +270,7 @@ class ReplicationTest {
 
     /** The others must keep the tombstone for it, however long it was away. */
     @Test
-    void aReplicaThatWasAwayBringsNoDeletedKeyBack() throws IOException {
+    void aReplicaThatWasDownDoesNotResurrectDeletedKeys() throws IOException {
         try (ClusterInProcess cluster = cluster(2, Durability.FSYNC, Map.of("log.cleaner.backoff.ms", "10"))) {
             TopicInfo topic = cluster.create(
                     1,

@@ -85,7 +85,7 @@ class UncleanElectionTest {
     }
 
     @Test
-    void whoRegistersLeadsAndTheOtherCutsWhatOnlyItHad() throws IOException {
+    void theRegisteringReplicaLeadsAndTheOtherTruncates() throws IOException {
         TopicInfo topic = lose(ENABLED);
         cluster.start(2);
         awaitLeader(topic);
@@ -97,7 +97,7 @@ class UncleanElectionTest {
     }
 
     @Test
-    void nobodyLeadsUntilItIsAllowed() throws IOException {
+    void thereIsNoLeaderUntilUncleanElectionIsEnabled() throws IOException {
         TopicInfo topic = lose(Map.of());
         TopicInfo other = cluster.create(1, List.of(2), Map.of());
         cluster.start(2);

@@ -14,12 +14,12 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.rowlock.net.VertxInternals;
 
-/** The house's rules, over every class of every module that ends up in a node. */
-@AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.WhatRunsInANode.class)
+/** The architecture rules, checked on every class that runs in a node. */
+@AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.ProductionClasses.class)
 class ArchitectureTest {
 
-    /** Neither tests nor the kit that they are made with, packaged or not. */
-    static final class WhatRunsInANode implements ImportOption {
+    /** Excludes tests and the test kit, whether packaged or not. */
+    static final class ProductionClasses implements ImportOption {
         @Override
         public boolean includes(Location location) {
             return !location.contains("/test-classes/")
@@ -31,13 +31,13 @@ class ArchitectureTest {
     private static final String[] NODE = {"io.rowlock.node.."};
 
     /**
-     * Where the machine itself is touched: the ports' own adapters, and the embedded PostgreSQL, which is made of files and
-     * processes. Each place more than these is one that a simulation cannot replace.
+     * The packages that may access the machine directly: the adapters of the ports, and the embedded PostgreSQL. A
+     * simulation could not replace such access anywhere else.
      */
     private static final String[] ADAPTERS = {"io.rowlock.ports..", "io.rowlock.node.postgres.."};
 
     @ArchTest
-    static final ArchRule quarkusAndSqlAreSeenByTheNodeAlone = noClasses()
+    static final ArchRule onlyTheNodeUsesQuarkusAndSql = noClasses()
             .that()
             .resideOutsideOfPackages(NODE)
             .should()
@@ -52,10 +52,10 @@ class ArchitectureTest {
                     "org.hibernate..",
                     "org.flywaydb..",
                     "org.postgresql..")
-            .because("the engine runs in simulations and inside other processes, where there is neither");
+            .because("the engine runs in simulations and inside other processes, which have neither");
 
     @ArchTest
-    static final ArchRule kafkasOwnClassesAreSeenByTestsAlone = noClasses()
+    static final ArchRule onlyTestsUseKafkasClasses = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..", "kafka..")
@@ -71,15 +71,15 @@ class ArchitectureTest {
             .because("they can change in any Vert.x release");
 
     @ArchTest
-    static final ArchRule timeChanceAndFilesComeThroughPorts = noClasses()
+    static final ArchRule clocksRandomnessAndFilesComeThroughPorts = noClasses()
             .that()
             .resideOutsideOfPackages(ADAPTERS)
             .should()
             .accessTargetWhere(touchesTheMachine())
-            .because("one seed can run a whole cluster only if everything that waits or is chosen by chance is a port");
+            .because("a simulation is deterministic only if all waiting and randomness go through ports");
 
     @ArchTest
-    static final ArchRule theBrokersPackagesPointOneWay = layeredArchitecture()
+    static final ArchRule theBrokersPackagesAreLayered = layeredArchitecture()
             .consideringOnlyDependenciesInAnyPackage("io.rowlock.broker..")
             .withOptionalLayers(true)
             .layer("wire")
@@ -110,11 +110,11 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("coordination", "api", "wire", "assembly");
 
     @ArchTest
-    static final ArchRule theBrokersPackagesFormNoCircle =
+    static final ArchRule theBrokersPackagesHaveNoCycles =
             slices().matching("io.rowlock.broker.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule modulesFormNoCircle =
+    static final ArchRule modulesHaveNoCycles =
             slices().matching("io.rowlock.(*)..").should().beFreeOfCycles();
 
     @ArchTest
@@ -131,7 +131,7 @@ class ArchitectureTest {
             .because("they are public only so that the packages of the log can share them");
 
     private static DescribedPredicate<JavaAccess<?>> touchesTheMachine() {
-        return DescribedPredicate.describe("touches the machine's clocks, chance, files or threads", access -> {
+        return DescribedPredicate.describe("touches the machine's clocks, randomness, files or threads", access -> {
             JavaClass owner = access.getTargetOwner();
             String method = access.getTarget().getName();
             if (owner.isEquivalentTo(System.class)) {
@@ -144,7 +144,7 @@ class ArchitectureTest {
         });
     }
 
-    /** Waiting for JDBC takes threads; nothing but JDBC runs on them. */
+    /** JDBC calls block, so the store has threads of its own for them. */
     private static boolean isAllowedThreads(JavaAccess<?> access) {
         return access.getOriginOwner().getName().equals("io.rowlock.node.metadata.StoreThreads");
     }

@@ -4,7 +4,7 @@ import io.rowlock.protocol.ApiMessage;
 import java.util.function.Consumer;
 
 /**
- * Answers one Kafka API, in every version that is declared as served.
+ * Handles one Kafka API, in all of its served versions.
  *
  * @param <Q> the request
  * @param <R> the response
@@ -12,17 +12,17 @@ import java.util.function.Consumer;
 public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> {
 
     /**
-     * Handles a request. Called on the event loop of the client's connection, so it must not block; an exception ends the
-     * connection. Records in {@code request} are slices of the frame: who needs them after this returns, retains them.
+     * Handles a request. Runs on the connection's event loop, so it must not block. An exception closes the connection.
+     * Records in {@code request} are slices of the frame: retain them to use them after this method returns.
      *
-     * @param reply takes the response, exactly once, on any thread; it takes over the references that the response's
-     *     records hold
+     * @param reply call it exactly once with the response, on any thread. It takes over the references of the
+     *     response's records
      */
     void handle(RequestContext context, Q request, Consumer<R> reply);
 
     /**
-     * Whether the client waits for a response. Where it does not, {@code reply} only marks the end of the request, and the
-     * connection is closed if the response tells of an error, because nothing else can.
+     * Whether the client expects a response. If not, {@code reply} only marks the end of the request. An error in that
+     * response closes the connection, which is the only way to signal it.
      */
     default boolean expectsResponse(Q request) {
         return true;

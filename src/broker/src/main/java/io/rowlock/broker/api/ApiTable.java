@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one declaration of which APIs this node serves, in which versions, on which kind of listener. Dispatch and the
- * answer to ApiVersions both come from it, so that no client is promised what is not there. Immutable.
+ * The APIs and versions that this node serves on each kind of listener. Both dispatch and ApiVersions use this table,
+ * so only served APIs are advertised. Immutable.
  */
 public final class ApiTable {
-    /** What only brokers send to each other: never to be offered to clients. */
+    /** Inter-broker APIs, which client listeners must never serve. */
     private static final Set<ApiKey> INTER_BROKER_APIS = Set.of(
             ApiKey.WRITE_TXN_MARKERS,
             ApiKey.INITIALIZE_SHARE_GROUP_STATE,
@@ -33,13 +33,13 @@ public final class ApiTable {
         this.byId = byId;
     }
 
-    /** What a listener of that kind serves under that API id, known or not; null if nothing. */
+    /** Returns the API with this id on that kind of listener, or null. The id may be unknown. */
     public @Nullable ServedApi find(ListenerKind kind, int id) {
         @Nullable ServedApi[] served = Objects.requireNonNull(byId.get(kind));
         return id >= 0 && id < served.length ? served[id] : null;
     }
 
-    /** All that a listener of that kind serves, in order of id. */
+    /** Returns all APIs on that kind of listener, ordered by id. */
     public List<ServedApi> served(ListenerKind kind) {
         return Arrays.stream(Objects.requireNonNull(byId.get(kind)))
                 .filter(Objects::nonNull)
@@ -47,7 +47,7 @@ public final class ApiTable {
                 .toList();
     }
 
-    /** Declares what is served. */
+    /** Collects the served APIs. */
     public static final class Builder {
         private final Map<ListenerKind, TreeMap<Integer, ServedApi>> declared = new EnumMap<>(ListenerKind.class);
 
@@ -88,7 +88,7 @@ public final class ApiTable {
             return this;
         }
 
-        /** The table, with ApiVersions, which every listener serves, of the node with this identity. */
+        /** Builds the table, and adds ApiVersions to every listener. */
         public ApiTable build(String clusterId, int nodeId, Supplier<MetadataImage> image) {
             Map<ListenerKind, @Nullable ServedApi[]> byId = new EnumMap<>(ListenerKind.class);
             for (ListenerKind kind : ListenerKind.values()) {

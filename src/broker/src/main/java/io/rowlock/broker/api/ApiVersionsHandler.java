@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, ApiVersionsResponse> {
     /** Since this version a client names its software (KIP-511). */
     private static final int SOFTWARE_VERSION = 3;
-    /** Since this version a client says which node it believes to speak to (KIP-1242). */
+    /** Since this version, a client names the cluster and node that it expects (KIP-1242). */
     private static final int IDENTITY_VERSION = 5;
 
     /** Older clients fail on a supported feature whose lowest level is 0 (KAFKA-17011). */
@@ -33,7 +33,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     private final Supplier<MetadataImage> image;
     private final List<ApiVersion> versions;
 
-    /** For the node of that identity, which serves {@code others} and this. */
+    /** Creates the handler for a listener that serves {@code others} and ApiVersions. */
     ApiVersionsHandler(String clusterId, int nodeId, Supplier<MetadataImage> image, Collection<ServedApi> others) {
         this.clusterId = clusterId;
         this.nodeId = nodeId;
@@ -45,7 +45,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         this.versions = List.copyOf(all);
     }
 
-    /** This API as it is served. */
+    /** The table entry for this handler. */
     ServedApi api() {
         ApiKey key = ApiKey.API_VERSIONS;
         return ServedApi.of(key, key.lowestVersion(), key.highestStableVersion(), AuthorizationRule.open(), this);
@@ -98,8 +98,8 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     }
 
     /**
-     * What to answer, as version 0, to a version of ApiVersions that is not served: its served versions, so that the
-     * client asks again with one of them (KIP-511).
+     * The version 0 response to an unsupported version of ApiVersions. It lists the supported versions, so that the
+     * client can retry with one (KIP-511).
      */
     public static ApiVersionsResponse unsupportedVersion(ServedApi apiVersions) {
         return new ApiVersionsResponse()

@@ -5,15 +5,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Serves a client, but not where others may have taken this node's place without its knowledge, and do better. Clients ask whom they
- * are connected to, and would be sent back here for ever; without the connection they ask another node.
+ * Wraps a handler, and disconnects the client while this node may have been fenced. Stale metadata would direct the
+ * client back to this node forever. After a disconnect, it tries another node.
  */
 public final class DisconnectWhenIsolated<Q extends ApiMessage, R extends ApiMessage> implements ApiHandler<Q, R> {
 
     private final ApiHandler<Q, R> handler;
     private final Predicate<Q> shouldDisconnect;
 
-    /** @param othersDoBetter whether it is so for a request; any thread asks */
+    /** @param othersDoBetter whether to disconnect for this request; called on any thread */
     public DisconnectWhenIsolated(ApiHandler<Q, R> handler, Predicate<Q> othersDoBetter) {
         this.handler = handler;
         this.shouldDisconnect = othersDoBetter;
@@ -22,7 +22,7 @@ public final class DisconnectWhenIsolated<Q extends ApiMessage, R extends ApiMes
     @Override
     public void handle(RequestContext context, Q request, Consumer<R> reply) {
         if (shouldDisconnect.test(request)) {
-            context.closeConnection("others may have taken this node's place, and know better whom to turn to");
+            context.closeConnection("this node may have been fenced, so the client should use another node");
         } else {
             handler.handle(context, request, reply);
         }

@@ -5,10 +5,7 @@ import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.InitProducerIdResponse;
 import java.util.function.Consumer;
 
-/**
- * InitProducerId, versions 0 to 5, for idempotent producers. Transactional ones are refused with UNSUPPORTED_VERSION: there are no
- * transactions.
- */
+/** InitProducerId, versions 0 to 5, for idempotent producers. Transactional producers receive UNSUPPORTED_VERSION. */
 public final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest, InitProducerIdResponse> {
 
     private final ProducerIdAllocator producerIds;
@@ -30,7 +27,8 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                 .whenComplete((id, failure) -> reply.accept(
                         failure == null
                                 ? new InitProducerIdResponse().setProducerId(id).setProducerEpoch((short) 0)
-                                // The one retriable error that makes no client look for a transaction coordinator.
+                                // The only retriable error that does not make clients look for a transaction
+                                // coordinator.
                                 : errorResponse(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
     }
 

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells clients that came to the wrong node who leads, and where that node is, in the answer itself (KIP-951): so they need not
- * ask for metadata first. Thread-safe.
+ * Adds the current leader and its endpoint to responses for partitions that this node does not lead (KIP-951). The
+ * client then needs no Metadata request. Thread-safe.
  */
 public final class LeaderHints {
 
@@ -38,7 +38,7 @@ public final class LeaderHints {
         this.image = image;
     }
 
-    /** The same handler, with hints in its answers. */
+    /** Wraps a handler, to add hints to its responses. */
     public ApiHandler<ProduceRequest, ProduceResponse> wrapProduce(
             ApiHandler<ProduceRequest, ProduceResponse> handler) {
         return new ApiHandler<>() {
@@ -59,7 +59,7 @@ public final class LeaderHints {
         };
     }
 
-    /** The same handler, with hints in its answers. */
+    /** Wraps a handler, to add hints to its responses. */
     public ApiHandler<FetchRequest, FetchResponse> wrapFetch(ApiHandler<FetchRequest, FetchResponse> handler) {
         return (context, request, reply) -> handler.handle(
                 context,
@@ -126,7 +126,7 @@ public final class LeaderHints {
         return response;
     }
 
-    /** The leaders that one answer names. */
+    /** The leaders named in one response. */
     private static final class Leaders {
 
         private record Address(
@@ -141,7 +141,7 @@ public final class LeaderHints {
             this.listener = listener;
         }
 
-        /** A partition whose leader clients of this listener can reach; null if there is none. */
+        /** Returns the partition if clients of this listener can reach its leader, otherwise null. */
         @Nullable
         PartitionInfo find(UUID topicId, String name, int index) {
             TopicInfo topic = image.topic(topicId, name);

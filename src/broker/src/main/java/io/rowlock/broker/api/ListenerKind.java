@@ -1,6 +1,6 @@
 package io.rowlock.broker.api;
 
-/** Who connects to a listener. */
+/** The kind of caller that a listener serves. */
 public enum ListenerKind {
     /** Producers, consumers and tools. */
     CLIENT,

@@ -31,24 +31,24 @@ public final class OffsetForLeaderEpochHandler
                         .map(topic -> new OffsetForLeaderTopicResult()
                                 .setTopic(topic.topic())
                                 .setPartitions(topic.partitions().stream()
-                                        .map(partition -> answer(topic.topic(), partition))
+                                        .map(partition -> epochEnd(topic.topic(), partition))
                                         .toList()))
                         .toList()));
     }
 
-    private EpochEndOffset answer(String topic, OffsetForLeaderPartition asked) {
-        EpochEndOffset answer = new EpochEndOffset().setPartition(asked.partition());
-        PartitionLookup located = partitions.find(topic, asked.partition());
+    private EpochEndOffset epochEnd(String topic, OffsetForLeaderPartition requested) {
+        EpochEndOffset result = new EpochEndOffset().setPartition(requested.partition());
+        PartitionLookup located = partitions.find(topic, requested.partition());
         Partition partition = located.partition();
         if (partition == null) {
-            return answer.setErrorCode(located.error().code());
+            return result.setErrorCode(located.error().code());
         }
         PartitionView view = partition.view();
-        ErrorCode error = view.checkLeader(asked.currentLeaderEpoch());
+        ErrorCode error = view.checkLeader(requested.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            return answer.setErrorCode(error.code());
+            return result.setErrorCode(error.code());
         }
-        EpochEnd end = view.leaderLog().epochEnd(asked.leaderEpoch());
-        return answer.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+        EpochEnd end = view.leaderLog().epochEnd(requested.leaderEpoch());
+        return result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
     }
 }

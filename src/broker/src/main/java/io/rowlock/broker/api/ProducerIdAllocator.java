@@ -7,12 +7,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Gives out producer ids that nobody had before, from blocks that the metadata store reserves. Thread-safe. */
+/** Allocates unique producer ids from blocks that the metadata store reserves. Thread-safe. */
 public final class ProducerIdAllocator {
 
     private static final int BLOCK_SIZE = 1000;
 
-    /** Ids that this node may give out; {@code end} is exclusive. */
+    /** A block of ids reserved for this node; {@code end} is exclusive. */
     private record Block(AtomicLong next, long end) {
 
         static final long NONE_LEFT = -1;
@@ -31,7 +31,7 @@ public final class ProducerIdAllocator {
         this.store = store;
     }
 
-    /** The next id; fails as the store does when it cannot be reached. */
+    /** Returns the next id. Fails if a new block is needed and the store is unavailable. */
     public CompletionStage<Long> next() {
         CompletableFuture<Block> block = Objects.requireNonNull(current.get());
         if (block.isCompletedExceptionally()) {

@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a request comes from, and what a handler may need of its connection. As an executor it runs tasks on the
- * connection's event loop; if the connection is gone by then, the task runs all the same.
+ * A handler's view of a request's header and connection. As an executor, it runs tasks on the connection's event loop,
+ * even after the connection has closed.
  */
 public interface RequestContext extends Executor {
 
     short apiVersion();
 
-    /** As the client names itself, or null. */
+    /** The client id from the request header, or null. */
     @Nullable
     String clientId();
 
@@ -30,36 +30,36 @@ public interface RequestContext extends Executor {
         return Access.UNRESTRICTED;
     }
 
-    /** Whether to measure where the time of this request goes: that of some tells as much as that of all. */
+    /** Whether this request is sampled for latency metrics. */
     default boolean isTimed() {
         return false;
     }
 
     /**
-     * There is nothing to do for the request until something happens elsewhere, as its client wants it: this time counts apart from
-     * the work on it, until {@link #markResumed}. Event loop only.
+     * Marks the start of a wait that the client asked for, such as a long poll. The time until {@link #markResumed}
+     * does not count as processing time. Event loop only.
      */
     default void markDelayed() {}
 
-    /** There is something to do for the request again, if it {@linkplain #markDelayed waited}. Event loop only. */
+    /** Ends the wait that {@link #markDelayed} started, if any. Event loop only. */
     default void markResumed() {}
 
-    /** Name of the listener on which the request came: answers name the endpoints of this listener. */
+    /** The name of the listener that received the request. Responses contain the endpoints of this listener. */
     String listener();
 
-    /** Where the client is, or null if that is unknown. */
+    /** The client's address, or null if it is unknown. */
     @Nullable
     InetSocketAddress clientAddress();
 
     /** Timers on the connection's event loop. */
     Scheduler scheduler();
 
-    /** What {@code create} once made for this connection under this type. Event loop only. */
+    /** Returns the connection's object of this type, and creates it on first use. Event loop only. */
     <T> T attachment(Class<T> type, Supplier<T> create);
 
-    /** Has {@code action} run on the event loop when the connection is gone; at once if it is. Event loop only. */
+    /** Runs {@code action} on the event loop when the connection closes, or now if it is closed. Event loop only. */
     void onClose(Runnable action);
 
-    /** Ends the connection instead of an answer, and says why in the log. Any thread. */
+    /** Closes the connection instead of responding, and logs the reason. Any thread. */
     void closeConnection(String why);
 }

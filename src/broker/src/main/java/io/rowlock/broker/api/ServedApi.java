@@ -5,9 +5,9 @@ import io.rowlock.protocol.ApiMessage;
 import java.util.Objects;
 
 /**
- * An API as one kind of listener serves it: every version from {@code lowest} to {@code highest}.
+ * An API and its served versions, from {@code lowest} to {@code highest}.
  *
- * @param handler takes the request type of {@code key} and answers with its response type
+ * @param handler handles the request and response types of {@code key}
  */
 public record ServedApi(ApiKey key, short lowest, short highest, ApiHandler<ApiMessage, ApiMessage> handler) {
 
@@ -29,8 +29,8 @@ public record ServedApi(ApiKey key, short lowest, short highest, ApiHandler<ApiM
     }
 
     /**
-     * The lowest version that clients are told of. For Produce it is 0 although 0 to 2 are refused: older clients of
-     * librdkafka take lower versions for what else a broker can do (KAFKA-18659).
+     * The lowest advertised version. For Produce it is 0, although 0 to 2 are rejected: older versions of librdkafka
+     * infer other broker features from it (KAFKA-18659).
      */
     public short lowestAdvertised() {
         return key == ApiKey.PRODUCE ? 0 : lowest;

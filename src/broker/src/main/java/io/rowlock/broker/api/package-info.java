@@ -1,4 +1,4 @@
-/** One small handler per Kafka API, and the seam between them and the connections that the requests come from. */
+/** One handler per Kafka API, and the interface between handlers and connections. */
 @NullMarked
 package io.rowlock.broker.api;
 

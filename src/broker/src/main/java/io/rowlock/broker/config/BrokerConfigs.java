@@ -29,15 +29,15 @@ public final class BrokerConfigs {
 
     public static final Setting NUM_PARTITIONS = Setting.named("num.partitions", INT, "1")
             .validatedBy(atLeast(1))
-            .documented("How many partitions a topic gets whose creation does not say.");
+            .documented("The default number of partitions for a new topic.");
 
     public static final Setting DEFAULT_REPLICATION_FACTOR = Setting.named("default.replication.factor", INT, "1")
             .validatedBy(atLeast(1))
-            .documented("How many replicas each partition gets of a topic whose creation does not say.");
+            .documented("The default replication factor for a new topic.");
 
     public static final Setting AUTO_CREATE_TOPICS_ENABLE = Setting.named("auto.create.topics.enable", BOOLEAN, "true")
             .importance(HIGH)
-            .documented("Whether asking for a topic that does not exist creates it, if the client wants that too.");
+            .documented("Whether a metadata request for an unknown topic creates it, if the client allows that.");
 
     public static final Setting DELETE_TOPIC_ENABLE = Setting.named("delete.topic.enable", BOOLEAN, "true")
             .importance(HIGH)
@@ -45,123 +45,123 @@ public final class BrokerConfigs {
 
     // Requests and connections
 
-    /** What a buffer can be, less some room for what goes with a request. */
+    /** The maximum buffer size, less some room for a request's overhead. */
     private static final int REQUEST_BYTES_LIMIT = Integer.MAX_VALUE - 1024;
 
     public static final Setting SOCKET_REQUEST_MAX_BYTES = Setting.named("socket.request.max.bytes", INT, "104857600")
             .validatedBy(between(1, REQUEST_BYTES_LIMIT))
             .importance(HIGH)
-            .documented("The largest request that is read, in bytes; a connection that announces more is closed.");
+            .documented("The maximum size of a request, in bytes. A larger request closes the connection.");
 
     public static final Setting QUEUED_MAX_REQUEST_BYTES = Setting.named("queued.max.request.bytes", LONG, "-1")
             .validatedBy(specialOrBetween(-1, 1, Long.MAX_VALUE))
-            .documented(
-                    "How many bytes of requests may be under way in the whole node before it stops reading; -1 lets the"
-                            + " node choose by its memory.");
+            .documented("The maximum total size of requests in flight, in bytes. At this limit the node"
+                    + " stops reading requests. -1 means half of the direct memory limit.");
 
     public static final Setting MAX_CONNECTIONS = Setting.named("max.connections", INT, "2147483647")
             .validatedBy(atLeast(0))
-            .documented("How many connections the node keeps at once; further ones are closed as they come.");
+            .documented(
+                    "The maximum number of open client connections. The node closes new connections above this limit.");
 
     public static final Setting CONNECTIONS_MAX_IDLE_MS = Setting.named("connections.max.idle.ms", LONG, "600000")
             .validatedBy(specialOrBetween(-1, 1, Long.MAX_VALUE))
-            .documented("After how many milliseconds without a request a connection is closed; -1 is never.");
+            .documented("The idle time after which a connection is closed, in milliseconds. -1 means never.");
 
     // Reading
 
     public static final Setting FETCH_MAX_BYTES = Setting.named("fetch.max.bytes", INT, "57671680")
             .validatedBy(atLeast(1024))
-            .documented("How many bytes of records one fetch returns at most, whatever the client allows.");
+            .documented("The maximum record bytes in a fetch response, even if the client allows more.");
 
     public static final Setting MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS = Setting.named(
                     "max.incremental.fetch.session.cache.slots", INT, "1000")
             .validatedBy(atLeast(0))
-            .documented("How many incremental fetch sessions the node keeps.");
+            .documented("The maximum number of incremental fetch sessions.");
 
     public static final Setting MAX_REQUEST_PARTITION_SIZE_LIMIT = Setting.named(
                     "max.request.partition.size.limit", INT, "2000")
             .validatedBy(atLeast(1))
-            .documented("How many partitions one answer to DescribeTopicPartitions holds at most.");
+            .documented("The maximum number of partitions in a DescribeTopicPartitions response.");
 
     // Producers
 
     /** Rowlock's own. */
     public static final Setting RECORD_VALIDATION = Setting.named("record.validation", STRING, "header")
             .validatedBy(oneOf("header", "full"))
-            .documented(
-                    "Whether a compressed batch with a plausible header is accepted without decompressing it (header), or not (full). The records of uncompressed batches are always validated.");
+            .documented("How compressed batches are validated: header accepts a batch with a plausible"
+                    + " header without decompressing it, and full validates every record. The"
+                    + " records of uncompressed batches are always validated.");
 
     public static final Setting PRODUCER_ID_EXPIRATION_MS = Setting.named("producer.id.expiration.ms", INT, "86400000")
             .validatedBy(atLeast(1))
             .importance(LOW)
-            .documented("After how many milliseconds without a record an idempotent producer is forgotten.");
+            .documented(
+                    "The time without a write after which an idempotent producer's state expires, in milliseconds.");
 
     // Groups
 
     public static final Setting OFFSETS_RETENTION_MINUTES = Setting.named("offsets.retention.minutes", INT, "10080")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented("How many minutes the committed offsets of a group without members are kept.");
+            .documented("How long the committed offsets of a group without members are retained, in minutes.");
 
     public static final Setting OFFSETS_RETENTION_CHECK_INTERVAL_MS = Setting.named(
                     "offsets.retention.check.interval.ms", LONG, "600000")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented("How often, in milliseconds, the node looks for committed offsets to delete.");
+            .documented("The interval between checks for expired offsets, in milliseconds.");
 
     public static final Setting OFFSETS_COMMIT_TIMEOUT_MS = Setting.named("offsets.commit.timeout.ms", INT, "5000")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented(
-                    "How many milliseconds a commit of offsets waits for PostgreSQL before the client is told to try again.");
+            .documented("How long an offset commit waits for PostgreSQL, in milliseconds."
+                    + " The client then receives a retriable error.");
 
     public static final Setting OFFSET_METADATA_MAX_BYTES = Setting.named("offset.metadata.max.bytes", INT, "4096")
             .importance(HIGH)
-            .documented(
-                    "How much metadata a committed offset may carry, in characters, which are bytes in plain text.");
+            .documented("The maximum length of a committed offset's metadata. It is"
+                    + " counted in characters, which equals bytes for ASCII.");
 
     public static final Setting GROUP_INITIAL_REBALANCE_DELAY_MS = Setting.named(
                     "group.initial.rebalance.delay.ms", INT, "3000")
-            .documented("How many milliseconds a new group waits for more members.");
+            .documented("How long a new group waits for more members before its first rebalance, in milliseconds.");
 
     public static final Setting GROUP_MIN_SESSION_TIMEOUT_MS = Setting.named(
                     "group.min.session.timeout.ms", INT, "6000")
-            .documented("The shortest session timeout, in milliseconds, that a member may ask for.");
+            .documented("The minimum session timeout that a member may request, in milliseconds.");
 
     public static final Setting GROUP_MAX_SESSION_TIMEOUT_MS = Setting.named(
                     "group.max.session.timeout.ms", INT, "1800000")
-            .documented("The longest session timeout, in milliseconds, that a member may ask for.");
+            .documented("The maximum session timeout that a member may request, in milliseconds.");
 
     public static final Setting GROUP_MAX_SIZE = Setting.named("group.max.size", INT, "2147483647")
             .validatedBy(atLeast(1))
-            .documented("How many members a group may have.");
+            .documented("The maximum number of members in a group.");
 
     // Compaction
 
-    public static final Setting LOG_CLEANER_ENABLE =
-            Setting.named("log.cleaner.enable", BOOLEAN, "true").documented("Whether logs are compacted at all.");
+    public static final Setting LOG_CLEANER_ENABLE = Setting.named("log.cleaner.enable", BOOLEAN, "true")
+            .documented("Whether the log cleaner runs. Without it, no log is compacted.");
 
     public static final Setting LOG_CLEANER_THREADS = Setting.named("log.cleaner.threads", INT, "1")
             .validatedBy(between(1, 1024))
-            .documented("How many logs are compacted at once.");
+            .documented("The number of log cleaner threads. Each compacts one log at a time.");
 
     public static final Setting LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = Setting.named(
                     "log.cleaner.io.max.bytes.per.second", DOUBLE, Double.toString(Double.MAX_VALUE))
             .validatedBy(value -> Double.parseDouble(value) >= 1 ? null : "a number of at least 1")
-            .documented("How many bytes per second compaction reads and writes at most, with all its threads.");
+            .documented("The maximum read and write rate of all cleaner threads together, in bytes per second.");
 
     public static final Setting LOG_CLEANER_DEDUPE_BUFFER_SIZE = Setting.named(
                     "log.cleaner.dedupe.buffer.size", LONG, "134217728")
             .validatedBy(atLeast(1))
-            .documented(
-                    "How much memory compaction takes at most for the keys it has seen, in bytes, with all its threads; it"
-                            + " takes 24 bytes for a key, and only while it runs.");
+            .documented("The maximum memory for the offset maps of all cleaner threads, in bytes."
+                    + " Each key takes 24 bytes, and only during compaction.");
 
     public static final Setting LOG_CLEANER_IO_BUFFER_SIZE = Setting.named("log.cleaner.io.buffer.size", INT, "524288")
             .validatedBy(atLeast(0))
-            .documented(
-                    "How much memory compaction takes to read and write, in bytes, with all its threads; more where a batch"
-                            + " is larger.");
+            .documented("The total size of the I/O buffers of all cleaner threads, in"
+                    + " bytes. A buffer grows to fit a larger batch.");
 
     public static final Setting LOG_CLEANER_IO_BUFFER_LOAD_FACTOR = Setting.named(
                     "log.cleaner.io.buffer.load.factor", DOUBLE, "0.9")
@@ -169,32 +169,32 @@ public final class BrokerConfigs {
                 double factor = Double.parseDouble(value);
                 return factor > 0 && factor <= 1 ? null : "a number above 0 and up to 1";
             })
-            .documented(
-                    "How full the memory for keys may become: fuller takes in more of a log at once, and is slower.");
+            .documented("The maximum load factor of the offset map. A higher value"
+                    + " compacts more of a log in one pass, but more slowly.");
 
     public static final Setting LOG_CLEANER_BACKOFF_MS = Setting.named("log.cleaner.backoff.ms", LONG, "15000")
             .validatedBy(atLeast(0))
-            .documented("After how many milliseconds the node looks again for logs to compact where there were none.");
+            .documented("How long the cleaner waits when no log needs compaction, in milliseconds.");
 
-    // Known, and coming
+    // Retention and recovery
 
     public static final Setting LOG_RETENTION_CHECK_INTERVAL_MS = Setting.named(
                     "log.retention.check.interval.ms", LONG, "300000")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented("How often, in milliseconds, the node looks for segments to delete.");
+            .documented("The interval between retention checks, in milliseconds.");
 
     public static final Setting LOG_INITIAL_TASK_DELAY_MS = Setting.named("log.initial.task.delay.ms", LONG, "30000")
             .validatedBy(atLeast(0))
             .importance(LOW)
-            .documented("How long after its start, in milliseconds, the node first looks for segments to delete.");
+            .documented("The delay between startup and the first retention check, in milliseconds.");
 
     public static final Setting NUM_RECOVERY_THREADS_PER_DATA_DIR = Setting.named(
                     "num.recovery.threads.per.data.dir", INT, "2")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .notEffective("logs are recovered by the threads that own them", "2")
-            .documented("How many threads recover logs at the start.");
+            .notEffective("the node recovers logs on one thread per CPU", "2")
+            .documented("The number of threads that recover logs at startup.");
 
     private static final List<Setting> OWN = List.of(
             NUM_PARTITIONS,
@@ -245,9 +245,9 @@ public final class BrokerConfigs {
     }
 
     /**
-     * The canonical form of a value that someone wrote for the node.
+     * Validates a broker setting, and returns its value in canonical form.
      *
-     * @throws InvalidSettingException if there is no such setting, or it means nothing here, or it does not take the value
+     * @throws InvalidSettingException if the setting is unknown or unused, or the value is invalid
      */
     public static String accept(String name, String value) {
         Setting setting = ALL.get(name);
@@ -256,7 +256,7 @@ public final class BrokerConfigs {
         }
         String reason = UnsupportedConfigs.brokerReason(name);
         if (reason != null) {
-            throw new InvalidSettingException(name, "Kafka's " + name + " means nothing here: " + reason);
+            throw new InvalidSettingException(name, "Kafka's " + name + " is not used by Rowlock: " + reason);
         }
         throw new InvalidSettingException(name, "Unknown broker setting " + name + DidYouMean.hint(name, ALL.keySet()));
     }
@@ -266,7 +266,7 @@ public final class BrokerConfigs {
         return UnsupportedConfigs.brokerReason(name);
     }
 
-    /** All names of what the setting of that name says, itself among them: the finest unit first. */
+    /** Returns the setting's synonyms, including itself, with the finest unit first. */
     static List<String> synonyms(String name) {
         for (Setting topicSetting : TopicConfigs.all()) {
             List<String> names =
@@ -278,7 +278,7 @@ public final class BrokerConfigs {
         return List.of(name);
     }
 
-    /** Whether the setting of that name changes while nodes run, as it does in Kafka (KIP-226). */
+    /** Whether the setting can change at run time, as in Kafka (KIP-226). */
     public static boolean isDynamic(String name) {
         return DYNAMIC.contains(name) && ALL.containsKey(name);
     }

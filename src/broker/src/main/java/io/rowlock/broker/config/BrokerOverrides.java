@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The broker settings that were set at run time, under Kafka's names. Immutable.
+ * The dynamic broker settings, under Kafka's names. Immutable.
  *
- * @param allNodes what every node has that does not have its own
- * @param byNode what single nodes have, by their ids; none of the maps is empty
+ * @param allNodes the cluster-wide defaults
+ * @param byNode the per-node values, by node id; none of the maps is empty
  */
 public record BrokerOverrides(Map<String, String> allNodes, Map<Integer, Map<String, String>> byNode) {
 
@@ -26,15 +26,15 @@ public record BrokerOverrides(Map<String, String> allNodes, Map<Integer, Map<Str
         byNode = Map.copyOf(copies);
     }
 
-    /** What is set for one node alone. */
+    /** The values set for one node. */
     public Map<String, String> ofNode(int nodeId) {
         return byNode.getOrDefault(nodeId, Map.of());
     }
 
     /**
-     * Those of them that this version can use, in canonical form. Others may be there that another version took.
+     * Returns the settings that this version supports, in canonical form. Another version may have stored others.
      *
-     * @param unusable hears of the others
+     * @param unusable receives an error for each unsupported setting
      */
     public BrokerOverrides supported(Consumer<InvalidSettingException> unusable) {
         Map<Integer, Map<String, String>> nodes = new HashMap<>();
@@ -59,12 +59,12 @@ public record BrokerOverrides(Map<String, String> allNodes, Map<Integer, Map<Str
         return understood;
     }
 
-    /** These, with other values for all nodes. */
+    /** Returns a copy with other cluster-wide values. */
     public BrokerOverrides withAllNodes(Map<String, String> values) {
         return new BrokerOverrides(values, byNode);
     }
 
-    /** These, with other values for one node alone. */
+    /** Returns a copy with other values for one node. */
     public BrokerOverrides withNode(int nodeId, Map<String, String> values) {
         Map<Integer, Map<String, String>> changed = new HashMap<>(byNode);
         changed.put(nodeId, values);

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The node's broker settings as they are in force. Immutable. */
+/** A node's effective broker settings. Immutable. */
 public final class BrokerSettings {
 
     /** Kafka's defaults. */
     public static final BrokerSettings DEFAULTS = new BrokerSettings(Map.of(), Map.of(), Map.of());
 
-    /** The longest time that can still be counted in nanoseconds: 292 years, which is as good as for ever. */
+    /** The longest duration that fits into nanoseconds: 292 years. */
     static final long DURATION_MS_MAX = Long.MAX_VALUE / 1_000_000;
 
     private static final Set<String> THROTTLE_RATES = Set.of(
@@ -25,11 +25,11 @@ public final class BrokerSettings {
             ReplicationConfigs.FOLLOWER_THROTTLED_RATE.name(),
             "replica.alter.log.dirs.io.max.bytes.per.second");
 
-    /** Kafka's bound: with less, each compaction would take in next to nothing of a log. */
+    /** Kafka's minimum. With less, a compaction would cover almost nothing of a log. */
     private static final long KEY_BYTES_PER_THREAD_MIN = 1 << 20;
 
     /**
-     * What concerns groups and their committed offsets; times in milliseconds but for what says otherwise.
+     * The settings for groups and committed offsets. Times are in milliseconds, unless the name says otherwise.
      *
      * @param offsetMetadataMax characters
      */
@@ -44,9 +44,9 @@ public final class BrokerSettings {
             int offsetMetadataMax) {}
 
     /**
-     * What concerns compaction, with all threads together; memory in bytes.
+     * The log cleaner's settings. Limits are totals for all threads, and sizes are in bytes.
      *
-     * @param enabled whether there is any
+     * @param enabled whether the cleaner runs
      */
     public record CleanerValues(
             boolean enabled,
@@ -58,14 +58,14 @@ public final class BrokerSettings {
             long backoffMs) {}
 
     /**
-     * Whether and how often leaderships are brought back.
+     * The settings for automatic preferred leader elections.
      *
-     * @param interval between two looks
+     * @param interval the time between two checks
      */
     public record LeaderRebalanceValues(boolean enabled, Duration interval) {}
 
     /**
-     * What concerns replication; sizes in bytes.
+     * The replication settings. Sizes are in bytes.
      *
      * @param socketTimeout at least as long as {@code fetchWaitMax}
      * @param lagTimeMax at least as long as {@code fetchWaitMax}
@@ -81,15 +81,15 @@ public final class BrokerSettings {
             Duration lagTimeMax,
             boolean nearestRead) {}
 
-    /** How fast replicas are copied that are throttled and not in sync, in bytes per second; {@link Long#MAX_VALUE} is no bound. */
+    /** The rates for throttled replicas outside the ISR, in bytes per second. {@link Long#MAX_VALUE} means no limit. */
     public record ThrottleValues(long fromLeaders, long toFollowers) {}
 
-    /** Values from one place, in canonical form. */
+    /** The values from one source, in canonical form. */
     private record Layer(SettingSource source, Map<String, String> values) {}
 
     private final Map<String, String> staticValues;
     private final Map<String, String> allNodes;
-    /** The first that has a value decides. */
+    /** The first layer with a value wins. */
     private final List<Layer> layers;
 
     private final int numPartitions;
@@ -114,13 +114,14 @@ public final class BrokerSettings {
     private final ThrottleValues throttle;
     private final TopicSettings topicDefaults;
 
-    private BrokerSettings(Map<String, String> atStart, Map<String, String> allNodes, Map<String, String> thisNode) {
-        this.staticValues = atStart;
+    private BrokerSettings(
+            Map<String, String> staticValues, Map<String, String> allNodes, Map<String, String> thisNode) {
+        this.staticValues = staticValues;
         this.allNodes = allNodes;
         this.layers = List.of(
                 new Layer(SettingSource.DYNAMIC_BROKER_CONFIG, thisNode),
                 new Layer(SettingSource.DYNAMIC_DEFAULT_BROKER_CONFIG, allNodes),
-                new Layer(SettingSource.STATIC_BROKER_CONFIG, atStart));
+                new Layer(SettingSource.STATIC_BROKER_CONFIG, staticValues));
         numPartitions = intOf(BrokerConfigs.NUM_PARTITIONS);
         defaultReplicationFactor = intOf(BrokerConfigs.DEFAULT_REPLICATION_FACTOR);
         autoCreateTopicsEnable = Boolean.parseBoolean(value(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE));
@@ -178,8 +179,7 @@ public final class BrokerSettings {
     /**
      * The settings with these values, under Kafka's names without any prefix, and the defaults for the rest.
      *
-     * @throws InvalidSettingException naming the first, in alphabetical order, that is unknown, means nothing here, or has
-     *     a value it does not take
+     * @throws InvalidSettingException for the alphabetically first setting that is unknown, unused or invalid
      */
     public static BrokerSettings of(Map<String, String> values) {
         Map<String, String> explicit = new TreeMap<>();
@@ -190,11 +190,11 @@ public final class BrokerSettings {
     }
 
     /**
-     * What was set at the start, with other values set at run time. What is set for this node decides, else what is set for
-     * all, else the start.
+     * Returns the static settings with these dynamic overrides. A per-node value wins over a cluster-wide one, which
+     * wins over a static one.
      *
      * @param overrides in canonical form ({@link BrokerOverrides#supported})
-     * @throws InvalidSettingException if values do not go together
+     * @throws InvalidSettingException if values are inconsistent
      */
     public BrokerSettings with(BrokerOverrides overrides, int thisNode) {
         BrokerSettings settings = new BrokerSettings(staticValues, overrides.allNodes(), overrides.ofNode(thisNode));
@@ -203,10 +203,10 @@ public final class BrokerSettings {
     }
 
     /**
-     * As {@link #with}, but of what cannot be used nothing is: a value that this version does not take, and all of them if they
-     * do not go together.
+     * Like {@link #with}, but skips unsupported overrides. If the remaining ones are inconsistent, it skips all of
+     * them.
      *
-     * @param unusable hears of that
+     * @param unusable receives the errors
      */
     public BrokerSettings withUsable(
             BrokerOverrides overrides, int thisNode, Consumer<InvalidSettingException> unusable) {
@@ -225,7 +225,7 @@ public final class BrokerSettings {
             String name = BrokerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE.name();
             throw new InvalidSettingException(
                     name,
-                    name + "=" + cleaner.keyBytesMax() + " is too little for "
+                    name + "=" + cleaner.keyBytesMax() + " is too small for "
                             + BrokerConfigs.LOG_CLEANER_THREADS.name() + "=" + cleaner.threads() + ": write at least "
                             + cleaner.threads() * KEY_BYTES_PER_THREAD_MIN);
         }
@@ -239,7 +239,7 @@ public final class BrokerSettings {
         }
     }
 
-    /** A follower that waits for news for so long must not be taken for one that is gone. */
+    /** A follower in a long poll must not be treated as failed. */
     private void checkWait(Setting limit, Duration value) {
         Duration wait = replication.fetchWaitMax();
         if (value.compareTo(wait) < 0) {
@@ -251,12 +251,12 @@ public final class BrokerSettings {
         }
     }
 
-    /** Partitions of a topic whose creation does not say how many. */
+    /** The default number of partitions for a new topic. */
     public int numPartitions() {
         return numPartitions;
     }
 
-    /** Replicas of a topic whose creation does not say how many. */
+    /** The default replication factor for a new topic. */
     public int defaultReplicationFactor() {
         return defaultReplicationFactor;
     }
@@ -279,7 +279,7 @@ public final class BrokerSettings {
         return socketRequestMaxBytes;
     }
 
-    /** Bytes of requests under way in the whole node; -1 leaves it to the node. */
+    /** The limit for all requests in flight, in bytes; -1 lets the node choose. */
     public long queuedMaxRequestBytes() {
         return queuedMaxRequestBytes;
     }
@@ -302,7 +302,7 @@ public final class BrokerSettings {
         return maxIncrementalFetchSessionCacheSlots;
     }
 
-    /** Partitions in one answer to DescribeTopicPartitions, 1 or more. */
+    /** The maximum partitions in a DescribeTopicPartitions response, 1 or more. */
     public int maxRequestPartitionSizeLimit() {
         return maxRequestPartitionSizeLimit;
     }
@@ -316,12 +316,12 @@ public final class BrokerSettings {
         return producerIdExpirationMs;
     }
 
-    /** Between two looks for segments to delete. */
+    /** The time between two retention checks. */
     public Duration logRetentionCheckInterval() {
         return logRetentionCheckInterval;
     }
 
-    /** Before the first look for segments to delete. */
+    /** The delay before the first retention check. */
     public Duration logInitialTaskDelay() {
         return logInitialTaskDelay;
     }
@@ -346,7 +346,7 @@ public final class BrokerSettings {
         return throttle;
     }
 
-    /** What a topic has that sets nothing itself. */
+    /** The settings of a topic without overrides. */
     public TopicSettings topicDefaults() {
         return topicDefaults;
     }
@@ -373,7 +373,7 @@ public final class BrokerSettings {
         return warnings;
     }
 
-    /** What is set at run time for all nodes, by name, each with that value alone. */
+    /** The cluster-wide dynamic settings, ordered by name and without synonyms. */
     public List<SettingValue> describeAllNodes() {
         List<SettingValue> values = new ArrayList<>();
         new TreeMap<>(allNodes).forEach((name, value) -> {
@@ -387,8 +387,8 @@ public final class BrokerSettings {
     }
 
     /**
-     * What there is for a topic setting on the node: as Kafka tells it, what there is for the finest of the broker settings
-     * behind it, and so nothing where only a coarser one has a value.
+     * The broker-level synonyms of a topic setting. As in Kafka, they are those of its finest broker setting, so the
+     * list is empty if only a coarser one has a value.
      */
     List<Candidate> topicCandidates(Setting topicSetting) {
         List<BrokerName> names = topicSetting.brokerNames();
@@ -396,9 +396,9 @@ public final class BrokerSettings {
     }
 
     /**
-     * What there is for a broker setting, the place that decides first, the default last. It begins with the setting's own
-     * name, because a value under another one, as {@code log.retention.ms} for {@code log.retention.hours}, is not its value,
-     * even if it decides.
+     * The values of a broker setting in order of precedence, with the default last. The list starts at the setting's
+     * own name. A value under a finer synonym, such as {@code log.retention.ms} for {@code log.retention.hours}, is
+     * omitted even if it wins.
      */
     private List<Candidate> candidates(String name) {
         return allCandidates(BrokerConfigs.synonyms(name)).stream()
@@ -426,8 +426,8 @@ public final class BrokerSettings {
     }
 
     /**
-     * The value that a topic gets from the node for one of its settings. Of several names for it, one that is set nearer to
-     * the node decides, whichever is finer: {@code log.retention.ms} at run time over {@code log.retention.hours} at the start.
+     * The broker's default for a topic setting. The source counts before the unit: any dynamic synonym wins over any
+     * static one.
      */
     String topicDefault(Setting topicSetting) {
         for (Layer layer : layers) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Kafka's {@code compression.type} of a topic, with the levels of KIP-390. */
 enum CompressionChoice {
-    /** As the producer has it. */
+    /** Retains the producer's codec. */
     PRODUCER,
     UNCOMPRESSED,
     GZIP,
@@ -20,7 +20,7 @@ enum CompressionChoice {
         return valueOf(configValue.toUpperCase(Locale.ROOT));
     }
 
-    /** Null for the producer's own. */
+    /** Returns null to retain the producer's codec. */
     @Nullable
     Compression compression(Function<Setting, String> values) {
         return switch (this) {

@@ -1,6 +1,6 @@
 package io.rowlock.broker.config;
 
-/** How soon a reader of the settings should look at one. */
+/** The importance of a setting, as in Kafka's documentation. */
 public enum Importance {
     HIGH,
     MEDIUM,

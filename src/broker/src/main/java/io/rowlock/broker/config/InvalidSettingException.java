@@ -1,6 +1,6 @@
 package io.rowlock.broker.config;
 
-/** A setting that is not known, or a value that it does not take. The message is for the person who wrote it. */
+/** Thrown for an unknown setting or an invalid value. The message is for the operator. */
 public final class InvalidSettingException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -7,18 +7,20 @@ import static io.rowlock.broker.config.ValueRule.atLeast;
 
 import java.util.List;
 
-/** Broker settings on who leads partitions. */
+/** The broker settings for preferred leader elections. */
 final class LeadershipConfigs {
 
     static final Setting AUTO_LEADER_REBALANCE_ENABLE = Setting.named("auto.leader.rebalance.enable", BOOLEAN, "true")
             .importance(HIGH)
-            .documented("Whether a node gets the leaderships back that it is to have, once it is in sync again.");
+            .documented(
+                    "Whether leadership returns to a partition's preferred leader once that replica is in the ISR again.");
 
     static final Setting LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS = Setting.named(
                     "leader.imbalance.check.interval.seconds", LONG, "300")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented("How many seconds pass between two looks for leaderships to bring back.");
+            .documented(
+                    "The interval between checks for partitions that their preferred leader does not lead, in seconds.");
 
     static final List<Setting> ALL = List.of(AUTO_LEADER_REBALANCE_ENABLE, LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS);
 

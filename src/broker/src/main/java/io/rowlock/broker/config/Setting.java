@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *     {@code log.retention.ms} from {@code log.retention.hours}
  * @param sensitive whether its value is never shown
  * @param effective whether it does anything in this version
- * @param supportedValues the only values, in canonical form, that do what they say in this version; empty where all do
- * @param limitation why it has no effect or {@code workingValues} is not empty; empty otherwise
- * @param brokerNames for a topic setting, what it falls back to, in order
+ * @param supportedValues the only supported values, in canonical form; empty if all are supported
+ * @param limitation why it has no effect or supports only some values; empty otherwise
+ * @param brokerNames for a topic setting, the broker settings that provide its default, in order
  * @param documentation one or two sentences
  */
 public record Setting(
@@ -33,12 +33,12 @@ public record Setting(
     /**
      * A broker setting that is the default of a topic setting.
      *
-     * @param unit how many of the topic setting's units one of this setting's is; 1 for what is no number
+     * @param unit this setting's unit, in units of the topic setting; 1 for non-numeric values
      */
     public record BrokerName(String name, long unit) {}
 
     /**
-     * The canonical form of a value that someone wrote.
+     * Validates a value, and returns it in canonical form.
      *
      * @throws InvalidSettingException if it is not of the type, out of bounds, or not supported by this version
      */
@@ -58,7 +58,7 @@ public record Setting(
         return value;
     }
 
-    /** The documentation, with what this version does not do. */
+    /** The documentation, including any limitation. */
     public String fullDocumentation() {
         if (limitation.isEmpty()) {
             return documentation;
@@ -101,12 +101,15 @@ public record Setting(
                 "The default of the topic setting " + name + ". " + documentation);
     }
 
-    /** A value of a topic setting in a broker setting's unit; negative numbers are marks, the same in every unit. */
+    /**
+     * Converts a topic setting's value to a broker setting's unit. Negative numbers are special values and stay
+     * unchanged.
+     */
     static String inUnits(String value, long unit) {
         return unit == 1 || value.startsWith("-") ? value : Long.toString(Long.parseLong(value) / unit);
     }
 
-    /** Collects the parts of a definition; whatever is not said is usual. */
+    /** Builds a definition. By default, a setting is effective and accepts any value of its type. */
     static final class Builder {
         private final String name;
         private final SettingType type;
@@ -134,13 +137,15 @@ public record Setting(
             return this;
         }
 
-        /** Does nothing yet, because of {@code reason}; accepts only the {@code harmless} values, or any if none are given. */
+        /**
+         * Marks the setting as having no effect. It accepts only the {@code harmless} values, or any if none are given.
+         */
         Builder notEffective(String reason, String... harmless) {
             this.effective = false;
             return supportedOnly(reason, harmless);
         }
 
-        /** Works, but because of {@code reason} only for these values. */
+        /** Restricts the setting to these values. */
         Builder supportedOnly(String reason, String... values) {
             this.supportedValues = Set.copyOf(List.of(values));
             this.limitation = reason;

@@ -1,6 +1,6 @@
 package io.rowlock.broker.config;
 
-/** Where a value in force comes from, with Kafka's code for it in DescribeConfigs. */
+/** The source of an effective value, with Kafka's code for it in DescribeConfigs. */
 public enum SettingSource {
     /** Set on the topic. */
     DYNAMIC_TOPIC_CONFIG(1),
@@ -8,7 +8,7 @@ public enum SettingSource {
     DYNAMIC_BROKER_CONFIG(2),
     /** Set at run time for all nodes. */
     DYNAMIC_DEFAULT_BROKER_CONFIG(3),
-    /** Set where the node was started. */
+    /** Set in the node's startup configuration. */
     STATIC_BROKER_CONFIG(4),
     DEFAULT_CONFIG(5),
     /** The level of a logger. */

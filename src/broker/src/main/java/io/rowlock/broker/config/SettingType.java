@@ -34,7 +34,7 @@ public enum SettingType {
         return expected;
     }
 
-    /** The one spelling under which equal values are equal, or null if {@code raw} is not of this type. */
+    /** Returns the canonical spelling of a value, or null if {@code raw} is not of this type. */
     @Nullable
     String canonical(String raw) {
         String value = raw.trim();

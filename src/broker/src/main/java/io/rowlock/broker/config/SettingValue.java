@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value that a setting has, and why.
+ * A setting's effective value and its sources.
  *
  * @param value in canonical form; null where nothing is set and the setting has no default of its own
- * @param candidates all values there are for it, under their own names; the first decides, unless there is none
+ * @param candidates the values under all of its names and sources. The first one wins
  */
 public record SettingValue(Setting setting, @Nullable String value, List<Candidate> candidates) {
 

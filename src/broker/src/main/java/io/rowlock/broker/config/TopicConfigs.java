@@ -39,107 +39,104 @@ public final class TopicConfigs {
             .validatedBy(atLeast(1 << 20))
             .importance(HIGH)
             .brokerName("log.segment.bytes")
-            .documented("How large a segment file may grow, in bytes, before the next one is started.");
+            .documented("The maximum size of a segment file, in bytes.");
 
     public static final Setting SEGMENT_MS = Setting.named("segment.ms", LONG, "604800000")
             .validatedBy(atLeast(1))
             .brokerNames(new BrokerName("log.roll.ms", 1), new BrokerName("log.roll.hours", HOUR_MS))
-            .documented(
-                    "How much later than a segment's first record one may be, in milliseconds, before the next segment is"
-                            + " started, even if it is not full.");
+            .documented("The maximum time span of a segment, in milliseconds. The log rolls when a"
+                    + " record is that much newer than the segment's first record.");
 
     public static final Setting SEGMENT_JITTER_MS = Setting.named("segment.jitter.ms", LONG, "0")
             .validatedBy(atLeast(0))
             .importance(LOW)
             .brokerNames(new BrokerName("log.roll.jitter.ms", 1), new BrokerName("log.roll.jitter.hours", HOUR_MS))
-            .documented(
-                    "By how much, chosen at random up to this many milliseconds, a segment is rolled earlier, so that many"
-                            + " partitions do not roll at once.");
+            .documented("The maximum random time subtracted from segment.ms, in"
+                    + " milliseconds, so that partitions do not all roll at once.");
 
     public static final Setting SEGMENT_INDEX_BYTES = Setting.named("segment.index.bytes", INT, "10485760")
-            // An index holds two entries of 12 bytes at least. Kafka takes less, down to 4, for an index of none.
+            // An index needs room for 2 entries of 12 bytes. Kafka accepts sizes down to 4, which hold none.
             .validatedBy(atLeast(24))
             .importance(LOW)
             .brokerName("log.index.size.max.bytes")
-            .documented("How large each index of a segment may grow, in bytes, before the next segment is started.");
+            .documented("The maximum size of each index of a segment, in bytes. The log rolls when an index is full.");
 
     public static final Setting INDEX_INTERVAL_BYTES = Setting.named("index.interval.bytes", INT, "4096")
             .validatedBy(atLeast(0))
             .importance(LOW)
             .brokerName("log.index.interval.bytes")
-            .documented("After how many bytes of log another entry goes into the indexes.");
+            .documented("The number of log bytes between two index entries.");
 
     public static final Setting PREALLOCATE = Setting.named("preallocate", BOOLEAN, "false")
             .importance(LOW)
-            .notEffective("segment files are not allocated in advance", "false")
+            .notEffective("segment files are never preallocated", "false")
             .brokerName("log.preallocate")
-            .documented("Whether a segment file gets its whole size when it is created.");
+            .documented("Whether a new segment file is preallocated at its full size.");
 
-    // What is accepted
+    // Validation of produced records
 
     public static final Setting MAX_MESSAGE_BYTES = Setting.named("max.message.bytes", INT, "1048588")
             .validatedBy(atLeast(0))
             .importance(HIGH)
             .brokerName("message.max.bytes")
-            .documented("The largest record batch that is taken, in bytes, compressed as it comes.");
+            .documented("The maximum size of a record batch after compression, in bytes.");
 
     public static final Setting MESSAGE_TIMESTAMP_TYPE = Setting.named("message.timestamp.type", STRING, "CreateTime")
             .validatedBy(oneOf("CreateTime", "LogAppendTime"))
             .brokerName("log.message.timestamp.type")
-            .documented(
-                    "Whether a record keeps the time its producer gave it or gets the time at which it was appended.");
+            .documented("Whether a record's timestamp is the producer's (CreateTime)"
+                    + " or the time of the append (LogAppendTime).");
 
     public static final Setting MESSAGE_TIMESTAMP_BEFORE_MAX_MS = Setting.named(
                     "message.timestamp.before.max.ms", LONG, UNBOUNDED)
             .validatedBy(atLeast(0))
             .brokerName("log.message.timestamp.before.max.ms")
             .documented(
-                    "How far in the past a record's own timestamp may lie, in milliseconds; older records are refused.");
+                    "How far in the past a producer's timestamp may be, in milliseconds. Older records are rejected.");
 
     public static final Setting MESSAGE_TIMESTAMP_AFTER_MAX_MS = Setting.named(
                     "message.timestamp.after.max.ms", LONG, "3600000")
             .validatedBy(atLeast(0))
             .brokerName("log.message.timestamp.after.max.ms")
             .documented(
-                    "How far in the future a record's own timestamp may lie, in milliseconds; later records are refused.");
+                    "How far in the future a producer's timestamp may be, in milliseconds. Later records are rejected.");
 
     public static final Setting MIN_INSYNC_REPLICAS = Setting.named("min.insync.replicas", INT, "1")
             .validatedBy(atLeast(1))
             .importance(HIGH)
             .brokerName("min.insync.replicas")
-            .documented("How many replicas must be in sync for records to be taken with acks=all.");
+            .documented("The minimum ISR size for a write with acks=all to succeed.");
 
     public static final Setting UNCLEAN_LEADER_ELECTION_ENABLE = Setting.named(
                     "unclean.leader.election.enable", BOOLEAN, "false")
             .brokerName("unclean.leader.election.enable")
-            .documented("Whether a replica that is not in sync becomes leader if no other is left, losing records.");
+            .documented("Whether a replica outside the ISR may become leader as a last resort. This can lose records.");
 
     // Compression
 
     public static final Setting COMPRESSION_TYPE = Setting.named("compression.type", STRING, "producer")
             .validatedBy(oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"))
             .brokerName("compression.type")
-            .documented(
-                    "How record batches are compressed in the log; producer keeps them as they come. A batch that comes with another"
-                            + " codec is opened and compressed anew before it is appended.");
+            .documented("The compression codec of the log. The value producer retains each batch's own"
+                    + " codec. Otherwise, a batch with another codec is recompressed.");
 
     public static final Setting COMPRESSION_GZIP_LEVEL = Setting.named("compression.gzip.level", INT, "-1")
             .validatedBy(specialOrBetween(-1, 1, 9))
             .importance(LOW)
             .brokerName("compression.gzip.level")
-            .documented("The effort of gzip where compression.type is gzip; -1 is its own default.");
+            .documented("The compression level if compression.type is gzip. -1 is gzip's default level.");
 
     public static final Setting COMPRESSION_LZ4_LEVEL = Setting.named("compression.lz4.level", INT, "9")
             .validatedBy(between(1, 17))
             .importance(LOW)
             .brokerName("compression.lz4.level")
-            .documented("The effort of lz4 where compression.type is lz4; 9 is its fast mode.");
+            .documented("The compression level if compression.type is lz4. 9 selects the fast mode.");
 
     public static final Setting COMPRESSION_ZSTD_LEVEL = Setting.named("compression.zstd.level", INT, "3")
             .validatedBy(between(-131_072, 22))
             .importance(LOW)
             .brokerName("compression.zstd.level")
-            .documented("The effort of zstd where compression.type is zstd.");
+            .documented("The compression level if compression.type is zstd.");
 
     // Syncing
 
@@ -147,24 +144,23 @@ public final class TopicConfigs {
             .validatedBy(atLeast(1))
             .brokerName("log.flush.interval.messages")
             .documented(
-                    "After how many records the log is synced to disk, instead of by the node's durability policy.");
+                    "The number of records between syncs of the log to disk. If set, it overrides rowlock.log.durability.");
 
     public static final Setting FLUSH_MS = Setting.named("flush.ms", LONG, UNBOUNDED)
             .validatedBy(atLeast(0))
             .brokerNames(
                     new BrokerName("log.flush.interval.ms", 1), new BrokerName("log.flush.scheduler.interval.ms", 1))
-            .documented(
-                    "After how many milliseconds the log is synced to disk, instead of by the node's durability policy.");
+            .documented("The time between syncs of the log to disk, in milliseconds. If"
+                    + " set, it overrides rowlock.log.durability.");
 
-    // What is kept
+    // Retention and compaction
 
     public static final Setting CLEANUP_POLICY = Setting.named("cleanup.policy", LIST, "delete")
             .validatedBy(someOf("delete", "compact"))
             .importance(HIGH)
             .brokerName("log.cleanup.policy")
-            .documented(
-                    "What becomes of old records: delete removes old segments, compact keeps the last record of each key; with"
-                            + " neither they stay for ever.");
+            .documented("The retention policy: delete removes old segments, and compact retains the"
+                    + " latest record of each key. An empty list retains everything.");
 
     public static final Setting RETENTION_MS = Setting.named("retention.ms", LONG, "604800000")
             .validatedBy(atLeast(-1))
@@ -174,57 +170,53 @@ public final class TopicConfigs {
                     new BrokerName("log.retention.minutes", MINUTE_MS),
                     new BrokerName("log.retention.hours", HOUR_MS))
             .documented(
-                    "How old a segment's newest record may be, in milliseconds, before the segment is deleted; -1 is no"
-                            + " limit.");
+                    "The age of its newest record at which a segment is deleted, in milliseconds. -1 means no limit.");
 
     public static final Setting RETENTION_BYTES = Setting.named("retention.bytes", LONG, "-1")
             .validatedBy(atLeast(-1))
             .importance(HIGH)
             .brokerName("log.retention.bytes")
-            .documented(
-                    "How large a partition may be, in bytes, before its oldest segments are deleted; -1 is no limit.");
+            .documented("The partition size above which the oldest segments are deleted, in bytes. -1 means no limit.");
 
     public static final Setting FILE_DELETE_DELAY_MS = Setting.named("file.delete.delay.ms", LONG, "60000")
             .validatedBy(atLeast(0))
             .importance(LOW)
             .brokerName("log.segment.delete.delay.ms")
-            .documented("How long a file that no longer belongs to the log stays on disk, in milliseconds.");
+            .documented("The delay before the files of a deleted segment are removed from disk, in milliseconds.");
 
     public static final Setting DELETE_RETENTION_MS = Setting.named("delete.retention.ms", LONG, "86400000")
             .validatedBy(atLeast(0))
             .brokerName("log.cleaner.delete.retention.ms")
-            .documented("How long compaction keeps the marks of deleted keys, in milliseconds.");
+            .documented("How long compaction retains tombstones, in milliseconds.");
 
     public static final Setting MIN_COMPACTION_LAG_MS = Setting.named("min.compaction.lag.ms", LONG, "0")
             .validatedBy(atLeast(0))
             .brokerName("log.cleaner.min.compaction.lag.ms")
-            .documented("How long a record is at least kept from compaction, in milliseconds.");
+            .documented("The minimum age of a record before it can be compacted, in milliseconds.");
 
     public static final Setting MAX_COMPACTION_LAG_MS = Setting.named("max.compaction.lag.ms", LONG, UNBOUNDED)
             .validatedBy(atLeast(1))
             .brokerName("log.cleaner.max.compaction.lag.ms")
-            .documented("How long a record may at most wait for compaction, in milliseconds.");
+            .documented("The maximum time that a record stays ineligible for compaction, in milliseconds.");
 
     public static final Setting MIN_CLEANABLE_DIRTY_RATIO = Setting.named("min.cleanable.dirty.ratio", DOUBLE, "0.5")
             .validatedBy(ratio())
             .brokerName("log.cleaner.min.cleanable.ratio")
-            .documented("Which share of the log must be new before it is compacted again.");
+            .documented("The share of a log that must be uncompacted before the cleaner compacts it.");
 
     // Replication
 
     public static final Setting LEADER_REPLICATION_THROTTLED_REPLICAS = Setting.named(
                     "leader.replication.throttled.replicas", LIST, "")
             .validatedBy(replicaList())
-            .documented(
-                    "The replicas from which new followers copy no faster than leader.replication.throttled.rate, as"
-                            + " partition:node, or * for all.");
+            .documented("The replicas that leader.replication.throttled.rate applies"
+                    + " to: a list of partition:node, or * for all.");
 
     public static final Setting FOLLOWER_REPLICATION_THROTTLED_REPLICAS = Setting.named(
                     "follower.replication.throttled.replicas", LIST, "")
             .validatedBy(replicaList())
-            .documented(
-                    "The replicas that copy no faster than follower.replication.throttled.rate until they are in sync, as"
-                            + " partition:node, or * for all.");
+            .documented("The replicas that follower.replication.throttled.rate applies to until they"
+                    + " are in the ISR: a list of partition:node, or * for all.");
 
     private static final List<Setting> STORED = List.of(
             SEGMENT_BYTES,
@@ -271,10 +263,9 @@ public final class TopicConfigs {
     }
 
     /**
-     * The canonical form of a value that someone wants a topic to have.
+     * Validates a topic setting, and returns its value in canonical form.
      *
-     * @throws InvalidSettingException if there is no such setting, or it does not take the value, or this version does not
-     *     do what the value asks for
+     * @throws InvalidSettingException if the setting is unknown, or the value is invalid or unsupported
      */
     public static String accept(String name, @Nullable String value) {
         Setting setting = ALL.get(name);
@@ -283,7 +274,7 @@ public final class TopicConfigs {
         }
         if (value == null) {
             throw new InvalidSettingException(
-                    name, "Null value not supported for topic config " + name + ": leave it out to have the default");
+                    name, "Null value not supported for topic config " + name + ": leave it out to use the default");
         }
         return setting.accept(EquivalentValues.usual(setting, value));
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of one topic as they are in force: its own, else the node's, else Kafka's defaults. Immutable. */
+/** A topic's effective settings: its own values, then the broker's, then Kafka's defaults. Immutable. */
 public final class TopicSettings {
 
     private final int segmentBytes;
@@ -69,8 +69,8 @@ public final class TopicSettings {
     /**
      * The settings of a topic.
      *
-     * @param own what the topic sets itself, under Kafka's names
-     * @throws InvalidSettingException if one of them is unknown or has a value it does not take
+     * @param own the topic's own values, under Kafka's names
+     * @throws InvalidSettingException if a setting is unknown or invalid
      */
     public static TopicSettings resolve(Map<String, String> own, BrokerSettings broker) {
         if (own.isEmpty()) {
@@ -84,10 +84,10 @@ public final class TopicSettings {
     }
 
     /**
-     * Checks that settings of a topic go together.
+     * Checks that a topic's settings are consistent.
      *
-     * @param own what the topic sets itself, in canonical form
-     * @throws InvalidSettingException if they do not
+     * @param own the topic's own values, in canonical form
+     * @throws InvalidSettingException if they are not
      */
     public static void checkConsistency(Map<String, String> own, BrokerSettings broker) {
         TopicSettings settings = resolve(own, broker);
@@ -201,12 +201,12 @@ public final class TopicSettings {
         return cleanupPolicy.contains("compact");
     }
 
-    /** Which share of a log must be dirty for it to be compacted, from 0 to 1. */
+    /** The minimum dirty share of a log for compaction, from 0 to 1. */
     public double minCleanableDirtyRatio() {
         return minCleanableDirtyRatio;
     }
 
-    /** Milliseconds for which a record is at least kept from compaction. */
+    /** The minimum age of a record before compaction, in milliseconds. */
     public long minCompactionLagMs() {
         return minCompactionLagMs;
     }

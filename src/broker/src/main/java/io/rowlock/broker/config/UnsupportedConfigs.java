@@ -4,38 +4,38 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings that Kafka has and that mean nothing here, each with the reason and, where there is one, with what to write. */
+/** Kafka's settings that Rowlock does not use, each with the reason or its replacement. */
 final class UnsupportedConfigs {
 
     private static final String NO_TIERS = "there is no tiered storage";
     private static final String NO_SECURITY = "there is no authentication or encryption in this version";
     private static final String NO_TRANSACTIONS = "there are no transactions in this version";
-    private static final String NO_GROUPS = "there are no groups of this kind in this version";
+    private static final String NO_GROUPS = "this version supports only classic groups";
     private static final String NO_QUOTAS = "there are no quotas in this version";
     private static final String NO_CONTROLLER =
-            "there is no controller quorum and no ZooKeeper; metadata lives in PostgreSQL";
+            "there is no controller quorum and no ZooKeeper; metadata is stored in PostgreSQL";
     private static final String OWN_METRICS = "metrics are served on /q/metrics";
-    private static final String NO_CLASSES = "no classes of Kafka are loaded";
-    private static final String OWN_THREADS = "the node has as many threads as the machine has use for";
-    private static final String OFFSETS_IN_SQL = "committed offsets are kept in PostgreSQL";
+    private static final String NO_CLASSES = "Kafka's plugin classes are not loaded";
+    private static final String OWN_THREADS = "the node sizes its thread pools by the number of CPUs";
+    private static final String OFFSETS_IN_SQL = "committed offsets are stored in PostgreSQL";
     private static final String LISTENERS =
             "write rowlock.listeners.<name>.host, .port, .advertised-host, .advertised-port";
 
     private static final Map<String, String> TOPIC = Map.ofEntries(
             Map.entry("message.downconversion.enable", "batches are never converted to older formats"),
-            Map.entry("message.format.version", "there is one format of record batches, version 2"));
+            Map.entry("message.format.version", "only record batch format version 2 is supported"));
 
-    /** A name that ends with a dot stands for all that begin with it; the first that fits gives the reason. */
+    /** A name that ends with a dot is a prefix. The first match wins. */
     private static final Map<String, String> BROKER = brokerNames();
 
     private UnsupportedConfigs() {}
 
-    /** Why a topic setting of Kafka is refused; null if it is none of them. */
+    /** Returns why this Kafka topic setting is unsupported, or null if it is not listed. */
     static @Nullable String topicReason(String name) {
         return find(TOPIC, name);
     }
 
-    /** Why a broker setting of Kafka is refused; null if it is none of them. */
+    /** Returns why this Kafka broker setting is unsupported, or null if it is not listed. */
     static @Nullable String brokerReason(String name) {
         return find(BROKER, name);
     }
@@ -57,10 +57,10 @@ final class UnsupportedConfigs {
         Map<String, String> reasons = new LinkedHashMap<>();
         ownNames(reasons);
         each(reasons, NO_CONTROLLER, "controller.", "zookeeper.", "metadata.", "process.roles", "unstable.");
-        each(reasons, "a node that stops always hands its partitions over first", "controlled.");
+        each(reasons, "controlled shutdown is always on", "controlled.");
         each(reasons, NO_CONTROLLER, "initial.broker.registration.timeout.ms", "server.max.startup.time.ms");
-        each(reasons, "the lease stands for it; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
-        each(reasons, "the lease stands for it; write rowlock.lease.ttl", "broker.session.timeout.ms");
+        each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
+        each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.session.timeout.ms");
         each(reasons, NO_SECURITY, "ssl.", "sasl.", "security.", "delegation.token.", "authorizer.class.name");
         each(reasons, NO_SECURITY, "principal.builder.class", "super.users", "allow.everyone.if.no.acl.found");
         each(reasons, NO_SECURITY, "connections.max.reauth.ms", "connection.failed.authentication.delay.ms");
@@ -83,34 +83,33 @@ final class UnsupportedConfigs {
                 "max.connections.per.ip",
                 "max.connections.per.ip.overrides");
         each(reasons, OWN_METRICS, "metric.", "metrics.", "kafka.metrics.", "auto.include.jmx.reporter");
-        each(reasons, "client telemetry is not served", "telemetry.");
+        each(reasons, "client telemetry is not supported", "telemetry.");
         each(reasons, OWN_THREADS, "num.io.threads", "num.network.threads", "background.threads");
         each(reasons, OWN_THREADS, "num.replica.alter.log.dirs.threads", "replica.alter.log.dirs.");
-        each(reasons, "one connection to each leader carries all partitions followed there", "num.replica.fetchers");
+        each(reasons, "a follower fetches over one connection per leader", "num.replica.fetchers");
         each(
                 reasons,
                 "high watermarks are checkpointed on a fixed schedule",
                 "replica.high.watermark.checkpoint.interval.ms");
-        each(reasons, "sockets are set up as the operating system has it", "replica.socket.receive.buffer.bytes");
+        each(reasons, "sockets use the operating system's defaults", "replica.socket.receive.buffer.bytes");
         each(reasons, NO_CLASSES, "create.topic.policy.class.name", "alter.config.policy.class.name", "config.");
-        each(reasons, "waiting requests leave nothing behind to purge", "producer.purgatory.", "fetch.purgatory.");
-        each(reasons, "waiting requests leave nothing behind to purge", "delete.records.purgatory.");
-        each(reasons, "sockets are set up as the operating system has it", "socket.");
-        each(reasons, "it sets the time limit of Kafka's own connections between brokers", "request.timeout.ms");
-        each(reasons, "write queued.max.request.bytes, which bounds what requests cost", "queued.max.requests");
+        each(reasons, "delayed requests need no purging", "producer.purgatory.", "fetch.purgatory.");
+        each(reasons, "delayed requests need no purging", "delete.records.purgatory.");
+        each(reasons, "sockets use the operating system's defaults", "socket.");
+        each(reasons, "it applies only to Kafka's own inter-broker connections", "request.timeout.ms");
+        each(
+                reasons,
+                "write queued.max.request.bytes, which limits the memory of queued requests",
+                "queued.max.requests");
         each(reasons, "a node has only one data directory", "log.dir.", "cordoned.log.dirs");
         each(reasons, "checkpoints are written on a fixed schedule", "log.flush.offset.", "log.flush.start.offset.");
+        each(reasons, "expired producers are removed on a fixed schedule", "producer.id.expiration.check.interval.ms");
+        each(reasons, "an election starts as soon as a partition has no leader", "unclean.");
         each(
                 reasons,
-                "producers that expired are forgotten when others come",
-                "producer.id.expiration.check.interval.ms");
-        each(reasons, "leaders are elected as soon as a node hears that one is missing", "unclean.");
-        each(reasons, "all leaderships are brought back that can be", "leader.imbalance.per.broker.percentage");
-        each(
-                reasons,
-                "there is one format of record batches, version 2",
-                "log.message.format.version",
-                "inter.broker.");
+                "every eligible preferred leader is elected, with no imbalance threshold",
+                "leader.imbalance.per.broker.percentage");
+        each(reasons, "only record batch format version 2 is supported", "log.message.format.version", "inter.broker.");
         each(reasons, "batches are never converted to older formats", "log.message.downconversion.enable");
         each(reasons, "it is for Kafka's own tests", "internal.");
         return reasons;

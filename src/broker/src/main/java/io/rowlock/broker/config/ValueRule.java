@@ -7,16 +7,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Which values of its type a setting takes. */
+/** A constraint on the values of a setting. */
 @FunctionalInterface
 interface ValueRule {
 
-    /** Takes everything. */
+    /** Accepts every value. */
     ValueRule ANY = value -> null;
 
     /**
-     * Null if {@code value}, in canonical form, is taken; else what to write, as the end of a sentence that begins with
-     * "write".
+     * Returns null for a valid canonical value. Otherwise returns the expected form, to follow the word "write" in a
+     * message.
      */
     @Nullable
     String violation(String value);
@@ -53,7 +53,7 @@ interface ValueRule {
         return value -> allowed.contains(value) ? null : "one of " + String.join(", ", words);
     }
 
-    /** A list, perhaps empty, in which each of {@code words} may stand once. */
+    /** A list of distinct {@code words}, possibly empty. */
     static ValueRule someOf(String... words) {
         Set<String> allowed = Set.copyOf(Arrays.asList(words));
         return value -> {

@@ -1,6 +1,6 @@
 /**
- * Kafka's topic and broker settings as far as they mean something here: their definitions, and typed views of the values
- * in force. A leaf: the other packages of the broker use it, it uses none of them.
+ * Definitions of Kafka's topic and broker settings, and typed views of their effective values. Depends on no other
+ * package of the broker.
  */
 @NullMarked
 package io.rowlock.broker.config;

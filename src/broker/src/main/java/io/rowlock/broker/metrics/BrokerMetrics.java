@@ -2,111 +2,120 @@ package io.rowlock.broker.metrics;
 
 import java.util.List;
 
-/** Every figure of a broker. */
+/** The definitions of all broker metrics. */
 public final class BrokerMetrics {
 
-    public static final Metric REQUESTS = Metric.counter(
-            "rowlock_requests_total", "Requests that were answered, or needed no answer", "listener", "api");
+    public static final Metric REQUESTS =
+            Metric.counter("rowlock_requests_total", "Requests received", "listener", "api");
     public static final Metric REQUEST_ERRORS = Metric.counter(
             "rowlock_request_errors_total",
-            "Errors told in answers, by Kafka's name; a request of many partitions may be told many",
+            "Error codes in responses, by Kafka's error name. A response can have one for each partition",
             "listener",
             "api",
             "error");
     public static final Metric REQUEST_TIMES = Metric.histogram(
             "rowlock_request_seconds",
-            "From the arrival of a request to its answer, of Produce and Fetch one in sixteen, without rowlock_request_wait_seconds",
+            "Time from the arrival of a request to its response, excluding"
+                    + " rowlock_request_wait_seconds. Samples 1 in 16 Produce and Fetch requests",
             "listener",
             "api");
     public static final Metric REQUEST_WAITS = Metric.histogram(
             "rowlock_request_wait_seconds",
-            "How long a Fetch waited for new records, or for the followers that had to confirm them, of one in sixteen: as long as its"
-                    + " client allows",
+            "Time that a Fetch waited for records to arrive or to be replicated, up"
+                    + " to the client's maximum wait. Samples 1 in 16 requests",
             "listener",
             "api");
     public static final Metric PRODUCE_TIMES = Metric.histogram(
             "rowlock_produce_phase_seconds",
-            "Where the time of acknowledged batches goes, of one request in sixteen: until the partition's owner takes it (queue),"
-                    + " until it is written (owner), until this node has confirmed it, which takes a sync by default (disk), and"
-                    + " until the other replicas have (replicas)",
+            "Latency of acknowledged batches by phase: wait for the partition's owner thread"
+                    + " (queue), append (owner), local sync if the durability requires one (disk), and"
+                    + " replication (replicas). Samples 1 in 16 requests",
             "phase");
     public static final Metric COLD_READS = Metric.histogram(
-            "rowlock_cold_read_seconds",
-            "How long requests waited for records and indexes that were read from the disk");
+            "rowlock_cold_read_seconds", "Time that requests waited for disk reads of records and indexes");
     public static final Metric CONNECTIONS =
-            Metric.gauge("rowlock_connections", "Open connections, of clients or of other nodes", "listener");
-    public static final Metric REQUEST_MEMORY = Metric.gauge(
-            "rowlock_request_memory_bytes", "What requests of clients take of the memory that they may take together");
-    public static final Metric REQUEST_MEMORY_MAX =
-            Metric.gauge("rowlock_request_memory_max_bytes", "What they may take; beyond it they wait");
+            Metric.gauge("rowlock_connections", "Open connections from clients or from other nodes", "listener");
+    public static final Metric REQUEST_MEMORY =
+            Metric.gauge("rowlock_request_memory_bytes", "Memory used by client requests in flight");
+    public static final Metric REQUEST_MEMORY_MAX = Metric.gauge(
+            "rowlock_request_memory_max_bytes",
+            "Memory limit for client requests in flight. At the limit, further requests wait");
 
-    public static final Metric DIRECT_MEMORY = Metric.gauge(
-            "rowlock_direct_memory_bytes", "What buffers take beside the heap, with those kept for further use");
+    public static final Metric DIRECT_MEMORY =
+            Metric.gauge("rowlock_direct_memory_bytes", "Direct (off-heap) memory in use, including pooled buffers");
     public static final Metric DIRECT_MEMORY_MAX = Metric.gauge(
-            "rowlock_direct_memory_max_bytes", "What they may take: -XX:MaxDirectMemorySize, or as much as the heap");
+            "rowlock_direct_memory_max_bytes",
+            "Direct memory limit: -XX:MaxDirectMemorySize, by default the maximum heap size");
 
     public static final Metric TOPIC_RECORDS_IN = Metric.counter(
-            "rowlock_topic_received_records_total", "Records that producers sent to partitions led here", "topic");
-    public static final Metric TOPIC_BYTES_IN =
-            Metric.counter("rowlock_topic_received_bytes_total", "Their bytes, compressed as they are", "topic");
+            "rowlock_topic_received_records_total", "Records produced to partitions that this node leads", "topic");
+    public static final Metric TOPIC_BYTES_IN = Metric.counter(
+            "rowlock_topic_received_bytes_total",
+            "Bytes produced to partitions that this node leads, after compression",
+            "topic");
     public static final Metric TOPIC_BYTES_OUT =
-            Metric.counter("rowlock_topic_sent_bytes_total", "Bytes of records that were sent to consumers", "topic");
+            Metric.counter("rowlock_topic_sent_bytes_total", "Record bytes sent to consumers", "topic");
     public static final Metric TOPIC_LOG =
-            Metric.gauge("rowlock_log_bytes", "What logs take on this node's disk", "topic");
-    public static final Metric REPLICATION_IN = Metric.counter(
-            "rowlock_replication_received_bytes_total", "Bytes of records that this node fetched from leaders");
+            Metric.gauge("rowlock_log_bytes", "Size of the logs on this node's disk", "topic");
+    public static final Metric REPLICATION_IN =
+            Metric.counter("rowlock_replication_received_bytes_total", "Record bytes fetched from leaders");
     public static final Metric REPLICATION_OUT =
-            Metric.counter("rowlock_replication_sent_bytes_total", "Bytes of records that were sent to followers");
+            Metric.counter("rowlock_replication_sent_bytes_total", "Record bytes sent to followers");
 
     public static final Metric PARTITIONS = Metric.gauge(
             "rowlock_partitions",
-            "Replicas on this node: leader, follower, opening (their logs are being read), offline (the disk or the log failed)",
+            "Replicas on this node by role: leader, follower, opening (the log is"
+                    + " loading) or offline (the disk or the log failed)",
             "role");
     public static final Metric UNDER_REPLICATED = Metric.gauge(
-            "rowlock_partitions_under_replicated", "Partitions led here of which a replica is not in sync");
+            "rowlock_partitions_under_replicated",
+            "Partitions that this node leads and that have a replica outside the ISR");
     public static final Metric UNDER_MIN_ISR = Metric.gauge(
             "rowlock_partitions_under_min_isr",
-            "Partitions led here with fewer replicas in sync than min.insync.replicas: acks=all is refused");
+            "Partitions that this node leads and whose ISR is smaller than"
+                    + " min.insync.replicas. They reject acks=all");
     public static final Metric LEADERLESS = Metric.gauge(
             "rowlock_partitions_without_leader",
-            "Partitions of the whole cluster that nobody leads, as this node knows");
+            "Partitions without a leader in the whole cluster, according to this node's metadata");
     public static final Metric ISR_CHANGES = Metric.counter(
-            "rowlock_isr_changes_total",
-            "How often a replica left (shrink) or joined (expand) those in sync, of partitions led here",
-            "change");
+            "rowlock_isr_changes_total", "ISR shrinks and expansions of partitions that this node leads", "change");
     public static final Metric REPLICA_LAG = Metric.gauge(
-            "rowlock_replica_lag_records", "How far the replica here that is furthest behind is behind its leader");
+            "rowlock_replica_lag_records",
+            "Largest lag of any follower replica on this node behind its leader, in records");
 
-    public static final Metric SYNCS = Metric.histogram("rowlock_log_sync_seconds", "How long syncs of logs took");
+    public static final Metric SYNCS = Metric.histogram("rowlock_log_sync_seconds", "Duration of log syncs to disk");
     public static final Metric DISK_FREE =
-            Metric.gauge("rowlock_disk_free_bytes", "What can still be written to the disk of the data directory");
+            Metric.gauge("rowlock_disk_free_bytes", "Usable space on the data directory's disk");
     public static final Metric DISK_FULL = Metric.gauge(
-            "rowlock_disk_full", "1 while records are refused because the disk has no more than its reserve left");
+            "rowlock_disk_full",
+            "1 while produce requests are rejected because free space is"
+                    + " down to rowlock.log.disk-reserve, otherwise 0");
     public static final Metric COMPACTIONS =
-            Metric.counter("rowlock_compactions_total", "Compactions of logs that were done or failed", "outcome");
+            Metric.counter("rowlock_compactions_total", "Completed and failed log compactions", "outcome");
     public static final Metric COMPACTED_BYTES =
-            Metric.counter("rowlock_compacted_bytes_total", "Bytes that compactions read");
+            Metric.counter("rowlock_compacted_bytes_total", "Bytes read by log compaction");
 
-    public static final Metric GROUPS = Metric.gauge(
-            "rowlock_groups", "Groups that this node coordinates, by Kafka's name of their state", "state");
-    public static final Metric REBALANCES =
-            Metric.counter("rowlock_group_rebalances_total", "New generations of groups that this node coordinates");
+    public static final Metric GROUPS =
+            Metric.gauge("rowlock_groups", "Groups that this node coordinates, by group state", "state");
+    public static final Metric REBALANCES = Metric.counter(
+            "rowlock_group_rebalances_total", "Rebalances (new generations) of groups that this node coordinates");
 
     public static final Metric LEASE_HELD = Metric.gauge(
-            "rowlock_lease_held", "1 while the lease is confirmed; 0 once PostgreSQL has not confirmed it in time");
+            "rowlock_lease_held",
+            "1 while this node holds its lease, 0 if PostgreSQL did not confirm a renewal in time");
     public static final Metric LEASE_AGE = Metric.gauge(
             "rowlock_lease_age_seconds",
-            "Since the last renewal that was confirmed; a quarter of rowlock.lease.ttl is normal");
-    public static final Metric LEASE_RENEWALS = Metric.counter(
-            "rowlock_lease_renewals_total", "Renewals of the lease that were confirmed or failed", "outcome");
-    public static final Metric BROKERS_FENCED =
-            Metric.counter("rowlock_elections_total", "Nodes that this one deposed, so that others lead what they led");
+            "Time since the last confirmed lease renewal. Up to 1/4 of rowlock.lease.ttl is normal");
+    public static final Metric LEASE_RENEWALS =
+            Metric.counter("rowlock_lease_renewals_total", "Confirmed and failed lease renewals", "outcome");
+    public static final Metric BROKERS_FENCED = Metric.counter(
+            "rowlock_elections_total", "Nodes that this node has fenced, which starts elections for their partitions");
 
     public static final Metric EVENT_LOOP_DELAYS = Metric.histogram(
-            "rowlock_event_loop_delay_seconds",
-            "How long event loops, which are asked once a second, take to do nothing");
-    public static final Metric OWNER_DELAYS =
-            Metric.histogram("rowlock_owner_delay_seconds", "The same of the threads that own partitions");
+            "rowlock_event_loop_delay_seconds", "Time that a task waits for an event loop, probed once per second");
+    public static final Metric OWNER_DELAYS = Metric.histogram(
+            "rowlock_owner_delay_seconds",
+            "Time that a task waits for a partition owner thread, probed once per second");
 
     private BrokerMetrics() {}
 

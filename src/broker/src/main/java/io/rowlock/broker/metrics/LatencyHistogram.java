@@ -3,7 +3,7 @@ package io.rowlock.broker.metrics;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often something took how long, in few steps. Any thread; takes no lock and allocates nothing. */
+/** A histogram of durations with a few fixed buckets. Thread-safe, lock-free and allocation-free. */
 public final class LatencyHistogram {
 
     private static final long[] BOUNDS_MICROS = {100, 500, 1_000, 5_000, 25_000, 100_000, 500_000, 2_500_000, 10_000_000
@@ -18,33 +18,33 @@ public final class LatencyHistogram {
         }
     }
 
-    /** Something took so long; what is negative, as a clock of another processor may have it, took no time. */
+    /** Records a duration. A negative one, as from clock skew between CPUs, counts as 0. */
     public void add(long tookNanos) {
         long took = Math.max(0, tookNanos);
-        int step = 0;
-        while (step < BOUNDS_MICROS.length && took > BOUNDS_MICROS[step] * 1_000) {
-            step++;
+        int bucket = 0;
+        while (bucket < BOUNDS_MICROS.length && took > BOUNDS_MICROS[bucket] * 1_000) {
+            bucket++;
         }
-        counts[step].increment();
+        counts[bucket].increment();
         nanos.add(took);
     }
 
-    /** How many steps have an end; one without follows. */
+    /** The number of bounded buckets. One unbounded bucket follows them. */
     public static int buckets() {
         return BOUNDS_MICROS.length;
     }
 
-    /** Up to how many seconds a step goes. */
-    public static double upperBoundSeconds(int step) {
-        return BOUNDS_MICROS[step] / 1e6;
+    /** A bucket's upper bound, in seconds. */
+    public static double upperBoundSeconds(int bucket) {
+        return BOUNDS_MICROS[bucket] / 1e6;
     }
 
-    /** What took longer than the step before and no longer than this one; {@link #buckets()} for what took longer than all. */
-    public long count(int step) {
-        return counts[step].sum();
+    /** The count of one bucket, not cumulative. The index {@link #buckets()} is the unbounded bucket. */
+    public long count(int bucket) {
+        return counts[bucket].sum();
     }
 
-    /** What all took together, in seconds. */
+    /** The sum of all durations, in seconds. */
     public double totalSeconds() {
         return nanos.sum() / (double) TimeUnit.SECONDS.toNanos(1);
     }

@@ -3,27 +3,27 @@ package io.rowlock.broker.metrics;
 import java.util.List;
 
 /**
- * What a figure is: the one place that says so to those who export it.
+ * The definition of a metric.
  *
- * @param name as Prometheus has it, with its unit; a counter's ends in {@code _total}
- * @param help one sentence, or less
- * @param labels the names of what tells its series apart
+ * @param name the Prometheus name, including the unit; a counter's ends in {@code _total}
+ * @param help the help text
+ * @param labels the label names
  */
 public record Metric(Kind kind, String name, String help, List<String> labels) {
 
-    /** How its value is to be read. */
+    /** The Prometheus metric type. */
     public enum Kind {
         /** Only grows, until the process ends. */
         COUNTER,
         GAUGE,
-        /** How often something took how long. */
+        /** A distribution of durations. */
         HISTOGRAM
     }
 
     public Metric {
         labels = List.copyOf(labels);
         if (kind == Kind.COUNTER != name.endsWith("_total")) {
-            throw new IllegalArgumentException(name + " does not say what it is");
+            throw new IllegalArgumentException(name + " must end in _total if and only if it is a counter");
         }
     }
 

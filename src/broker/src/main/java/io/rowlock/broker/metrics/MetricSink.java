@@ -1,16 +1,16 @@
 package io.rowlock.broker.metrics;
 
-/** Takes figures as they are at this moment. Used by one thread at a time. */
+/** Receives the current values of metrics. Not thread-safe. */
 public interface MetricSink {
 
-    /** Of a counter or a gauge; {@code labels} are the values of {@link Metric#labels()}, in their order. */
+    /** Reports a counter or a gauge. {@code labels} are the values for {@link Metric#labels()}, in order. */
     void value(Metric metric, double value, String... labels);
 
-    /** Of a counter or a gauge that is a whole number. */
+    /** Reports a counter or a gauge with an integer value. */
     default void value(Metric metric, long value, String... labels) {
         value(metric, (double) value, labels);
     }
 
-    /** Of a histogram; {@code labels} as in {@link #value}. */
+    /** Reports a histogram, with {@code labels} as in {@link #value}. */
     void histogram(Metric metric, LatencyHistogram durations, String... labels);
 }

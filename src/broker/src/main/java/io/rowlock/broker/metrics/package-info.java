@@ -1,6 +1,6 @@
 /**
- * Figures about what a node does: counted where it happens, read when somebody asks. Uses nothing of the other packages, which
- * may all use it.
+ * Metric definitions and histograms. Components count their own values, and report them at each scrape. Depends on no
+ * other package of the broker.
  */
 @NullMarked
 package io.rowlock.broker.metrics;

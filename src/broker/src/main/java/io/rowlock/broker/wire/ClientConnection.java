@@ -27,18 +27,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What the broker knows of one connection, and the way of its requests to their handlers. As in Kafka, whatever cannot be
- * understood (an unknown API, a version that is not served, malformed bytes) closes the connection; only ApiVersions in an
- * unknown version is answered. Confined to the connection's event loop.
+ * The state of one connection, which decodes its requests and dispatches them to handlers. As in Kafka, an unknown API,
+ * an unsupported version or malformed bytes close the connection. Only ApiVersions gets a response for an unsupported
+ * version. Confined to the connection's event loop.
  */
 final class ClientConnection implements RequestHandler {
     /**
-     * The most that a request may take besides records: decoded, small elements need many times their bytes on the heap,
-     * while records stay where they arrived.
+     * The maximum size of a request, excluding records. Small fields need many times their size on the heap once
+     * decoded, while records stay in the frame.
      */
     static final int REQUEST_OVERHEAD_BYTES_MAX = 8 << 20;
 
-    /** The most elements of arrays that a request may have: a fetch of 200,000 partitions, with its topics. */
+    /** The maximum array elements in a request: enough for a fetch of 200,000 partitions and their topics. */
     static final int REQUEST_ELEMENTS_MAX = 250_000;
 
     private static final short UNSUPPORTED_RESPONSE_VERSION = 0;
@@ -61,14 +61,14 @@ final class ClientConnection implements RequestHandler {
             ListenerKind kind,
             ListenerSecurity security,
             ApiTable apis,
-            RequestMetrics figures,
+            RequestMetrics metrics,
             BoundedLog log) {
         this.connection = connection;
         this.listener = listener;
         this.kind = kind;
         this.security = security;
         this.apis = apis;
-        this.metrics = figures;
+        this.metrics = metrics;
         this.log = log;
     }
 
@@ -113,8 +113,8 @@ final class ClientConnection implements RequestHandler {
     private static void requireMostlyRecords(ByteBuf body, short version) {
         if (body.readableBytes() > REQUEST_OVERHEAD_BYTES_MAX
                 && !ProduceOverhead.within(REQUEST_OVERHEAD_BYTES_MAX, body, version)) {
-            throw new MalformedMessageException("a request of Produce takes more than " + REQUEST_OVERHEAD_BYTES_MAX
-                    + " bytes besides its records, which are all that is accepted");
+            throw new MalformedMessageException("a Produce request exceeds the limit of " + REQUEST_OVERHEAD_BYTES_MAX
+                    + " bytes, not counting its records");
         }
     }
 
@@ -127,7 +127,7 @@ final class ClientConnection implements RequestHandler {
                 .accept(ApiVersionsHandler.unsupportedVersion(api));
     }
 
-    /** Closes the connection, which is all that its client is told, and says why in the log. Any thread. */
+    /** Closes the connection without a response, and logs the reason. Any thread. */
     void closeWithWarning(Exchange exchange, String reason) {
         log.log(
                 WARNING,

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One request on its way through its handler: what the handler sees of it, takes its answer to, and sends. */
+/** One request in flight. It is the handler's context, receives the handler's response, and encodes it. */
 final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Response {
     private final ClientConnection connection;
     private final Exchange exchange;
@@ -38,36 +38,35 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
             ServedApi api,
             RequestHeader header,
             short responseVersion,
-            RequestMetrics.Api figures) {
+            RequestMetrics.Api metrics) {
         this.connection = connection;
         this.exchange = exchange;
         this.api = api;
         this.header = header;
         this.principal = connection.principal();
         this.responseVersion = responseVersion;
-        this.metrics = figures;
-        this.receivedAtNanos = figures.onRequest(header.correlationId());
+        this.metrics = metrics;
+        this.receivedAtNanos = metrics.onRequest(header.correlationId());
     }
 
-    /** Has {@code body} handled. */
+    /** Passes the decoded request to its handler. */
     void handle(ApiMessage body) {
         noResponse = !api.handler().expectsResponse(body);
         api.handler().handle(this, body, this);
     }
 
-    /** Takes the answer. Any thread. */
+    /** Receives the response. Any thread. */
     @Override
-    public void accept(ApiMessage answer) {
+    public void accept(ApiMessage message) {
         metrics.onResponse(receivedAtNanos, delayedNanos, this);
         if (!noResponse) {
-            response = answer;
+            response = message;
             exchange.respond(this);
             return;
         }
-        ResponseRecords.release(answer);
-        if (ResponseErrors.hasError(answer)) {
-            connection.closeWithWarning(
-                    exchange, "a request of " + api.key().apiName() + " failed that asked for no answer");
+        ResponseRecords.release(message);
+        if (ResponseErrors.hasError(message)) {
+            connection.closeWithWarning(exchange, "a request of " + api.key().apiName() + " with acks=0 failed");
         } else {
             exchange.completeWithoutResponse();
         }
@@ -77,7 +76,7 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     public MessageWriter encode(ByteBufAllocator allocator) {
         ApiMessage body = response;
         if (body == null) {
-            throw new IllegalStateException("there is no answer to " + api.key());
+            throw new IllegalStateException("there is no response to " + api.key());
         }
         MessageWriter out = new MessageWriter(allocator);
         try {

@@ -15,8 +15,8 @@ public final class KafkaListener {
 
     /**
      * @param name as in the configuration, such as {@code client}
-     * @param apis what is served here, as far as it is for {@code kind}
-     * @param figures those of all listeners of the node
+     * @param apis the served APIs, of which this listener uses those for {@code kind}
+     * @param metrics shared by all listeners of the node
      */
     public KafkaListener(
             Vertx vertx,
@@ -26,12 +26,12 @@ public final class KafkaListener {
             TcpServer.Settings settings,
             ConnectionResources shared,
             ApiTable apis,
-            RequestMetrics figures) {
+            RequestMetrics metrics) {
         this.server = new TcpServer(
                 vertx,
                 settings,
                 shared,
-                connection -> new ClientConnection(connection, name, kind, security, apis, figures, shared.log()));
+                connection -> new ClientConnection(connection, name, kind, security, apis, metrics, shared.log()));
     }
 
     /**
@@ -53,8 +53,8 @@ public final class KafkaListener {
     }
 
     /**
-     * Takes no more connections and requests, and gives those in flight until {@code limit} to be answered; completes when
-     * all connections are closed and the port is free.
+     * Stops accepting connections and requests, and waits up to {@code limit} for the responses in flight. Completes
+     * when all connections are closed and the port is free.
      */
     public CompletionStage<Void> stop(Duration limit) {
         return server.stop(limit);

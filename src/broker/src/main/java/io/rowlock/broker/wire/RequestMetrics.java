@@ -16,20 +16,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** What all listeners of a node were asked, how long it took, and which errors they told. Thread-safe. */
+/** Request counts, latencies and error codes for all listeners of a node. Thread-safe. */
 public final class RequestMetrics {
 
     private static final System.Logger LOG = System.getLogger(RequestMetrics.class.getName());
 
-    /** What a request returns that is not timed. */
+    /** The start time of a request that is not sampled. */
     static final long NOT_TIMED = 0;
 
-    /** A clock takes longer to read than a counter: of what comes by the thousand only some is timed. */
+    /** Reading the clock costs more than incrementing a counter, so frequent APIs are sampled. */
     private static final int TIMED_ONE_IN = 16;
 
     private final Map<ListenerKind, Api[]> byListener = new EnumMap<>(ListenerKind.class);
     private final Clock clock;
-    /** Null where nobody wants to know. */
+    /** Null if tracing is off. */
     private volatile @Nullable RequestTrace trace;
 
     public RequestMetrics(Clock clock) {
@@ -47,17 +47,17 @@ public final class RequestMetrics {
         }
     }
 
-    /** Those of one API on one kind of listener. */
+    /** The metrics of one API on one kind of listener. */
     Api of(ListenerKind kind, ApiKey key) {
         return Objects.requireNonNull(byListener.get(kind))[key.id()];
     }
 
-    /** Has {@code listener} hear of requests from now on. */
+    /** Reports requests to {@code listener} from now on. */
     public void trace(RequestTrace listener) {
         trace = listener;
     }
 
-    /** Tells of every API that was asked for. */
+    /** Reports every API that has received a request. */
     public void read(MetricSink sink) {
         byListener.forEach((kind, all) -> {
             for (Api api : all) {
@@ -69,20 +69,20 @@ public final class RequestMetrics {
     }
 
     /**
-     * Of the requests of one API that are timed.
+     * The latencies of one API's sampled requests.
      *
-     * @param work from their arrival to their answer, but for {@code waits}
-     * @param waits of those for which there was nothing to do for some time
+     * @param work the time from arrival to response, excluding {@code waits}
+     * @param waits the time that delayed requests waited
      */
     private record Times(LatencyHistogram work, LatencyHistogram waits) {}
 
-    /** The requests of one API. */
+    /** The metrics of one API. */
     final class Api {
         private final ApiKey key;
         private final boolean frequent;
         private final LongAdder requests = new LongAdder();
         private final Map<ErrorCode, LongAdder> errors = new ConcurrentHashMap<>();
-        /** Null until there is a first one: most APIs are never asked for. */
+        /** Created on first use, because most APIs are never called. */
         private volatile @Nullable Times times;
 
         Api(ApiKey key) {
@@ -90,7 +90,10 @@ public final class RequestMetrics {
             this.frequent = key == ApiKey.PRODUCE || key == ApiKey.FETCH;
         }
 
-        /** A request came; returns what {@link #onResponse} needs. Clients number their requests one after the other. */
+        /**
+         * Counts a request, and returns the start time for {@link #onResponse}. Samples by correlation id, which
+         * clients increment.
+         */
         long onRequest(int correlationId) {
             requests.increment();
             if (frequent && correlationId % TIMED_ONE_IN != 0) {
@@ -105,7 +108,7 @@ public final class RequestMetrics {
             return now == NOT_TIMED ? 1 : now;
         }
 
-        /** @param waitedNanos for how long there was nothing to do for it since it came */
+        /** @param waitedNanos the total time for which the request was delayed */
         void onResponse(long cameAtNanos, long waitedNanos, RequestContext request) {
             if (cameAtNanos != NOT_TIMED) {
                 long nanos = clock.monotonicNanos() - cameAtNanos;
@@ -121,13 +124,13 @@ public final class RequestMetrics {
             }
         }
 
-        /** Nobody who only listens may keep an answer from its client, or take down whose thread this is. */
+        /** A failing trace must not lose the response or kill the calling thread. */
         private void notifyTrace(RequestTrace listener, RequestContext request, long nanos) {
             try {
                 listener.answered(key, request, clock.wallMillis(), nanos);
             } catch (RuntimeException | Error e) {
                 trace = null;
-                LOG.log(System.Logger.Level.WARNING, "Requests are traced no longer, because that fails", e);
+                LOG.log(System.Logger.Level.WARNING, "Request tracing failed and is now disabled", e);
             }
         }
 
@@ -145,7 +148,7 @@ public final class RequestMetrics {
             return known;
         }
 
-        /** An answer tells so many times of {@code code}. */
+        /** Counts the occurrences of an error code in a response. */
         void onErrors(short code, int times) {
             errors.computeIfAbsent(ErrorCode.forCode(code), any -> new LongAdder())
                     .add(times);
@@ -157,8 +160,8 @@ public final class RequestMetrics {
                 return;
             }
             sink.value(BrokerMetrics.REQUESTS, count, listener, key.apiName());
-            errors.forEach((error, told) ->
-                    sink.value(BrokerMetrics.REQUEST_ERRORS, told.sum(), listener, key.apiName(), error.name()));
+            errors.forEach((error, occurrences) ->
+                    sink.value(BrokerMetrics.REQUEST_ERRORS, occurrences.sum(), listener, key.apiName(), error.name()));
             Times known = times;
             if (known != null) {
                 sink.histogram(BrokerMetrics.REQUEST_TIMES, known.work(), listener, key.apiName());

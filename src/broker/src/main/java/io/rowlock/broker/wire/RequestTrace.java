@@ -3,17 +3,18 @@ package io.rowlock.broker.wire;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.protocol.ApiKey;
 
-/** Hears of requests once they are answered: of all whose time is measured, which of Produce and Fetch is one in sixteen. */
+/** Receives each timed request after its response. Produce and Fetch are sampled at 1 in 16. */
 public interface RequestTrace {
 
-    /** Whether anybody wants to know; asked once. */
+    /** Whether tracing is enabled. Called once. */
     boolean isOn();
 
     /**
-     * A request has its answer, which may still wait for those before it. Called on any thread, event loops too, and so must not block.
+     * Reports a request whose response is ready, though it may still wait for earlier ones. Called on any thread,
+     * including event loops, so it must not block.
      *
-     * @param endWallMillis when that was
-     * @param nanos since the request came
+     * @param endWallMillis when the response was ready
+     * @param nanos the time since the request arrived
      */
     void answered(ApiKey api, RequestContext request, long endWallMillis, long nanos);
 }

@@ -4,13 +4,15 @@ import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ProduceResponse;
 
-/** Finds errors in answers that are not sent. */
+/** Finds errors in responses that are not sent, as for {@code acks=0}. */
 final class ResponseErrors {
     private ResponseErrors() {}
 
-    /** Whether {@code answer} tells of an error. Only producers can do without an answer, so only theirs are looked at. */
-    static boolean hasError(ApiMessage answer) {
-        return answer instanceof ProduceResponse produce
+    /**
+     * Whether the response contains an error. Only Produce can go without a response, so other types are not inspected.
+     */
+    static boolean hasError(ApiMessage response) {
+        return response instanceof ProduceResponse produce
                 && produce.responses().stream()
                         .flatMap(topic -> topic.partitionResponses().stream())
                         .anyMatch(partition -> partition.errorCode() != ErrorCode.NONE.code());

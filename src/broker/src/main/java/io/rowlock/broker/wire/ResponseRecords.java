@@ -7,11 +7,11 @@ import io.rowlock.protocol.TransferableRecords;
 import io.rowlock.protocol.message.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/** The references that responses hold to files and buffers. */
+/** Releases the file and buffer references that responses hold. */
 final class ResponseRecords {
     private ResponseRecords() {}
 
-    /** Lets go of the records of {@code response}, if it is of a kind that has any. */
+    /** Releases the records of {@code response}, if it has any. */
     static void release(ApiMessage response) {
         if (response instanceof FetchResponse fetch) {
             for (FetchResponse.FetchableTopicResponse topic : fetch.responses()) {

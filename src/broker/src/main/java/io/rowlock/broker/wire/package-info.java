@@ -1,4 +1,4 @@
-/** Listeners: from connections to the handlers of APIs and back. */
+/** Kafka listeners, which dispatch requests from connections to API handlers and send the responses. */
 @NullMarked
 package io.rowlock.broker.wire;
 

@@ -24,7 +24,7 @@ class ApiTableTest {
                 "VOTE",
                 "ASSIGN_REPLICAS_TO_DIRS"
             })
-    void whatNodesSayToEachOtherIsNotForClients(ApiKey key) {
+    void interBrokerApisAreNotForClients(ApiKey key) {
         ApiTable.Builder table = new ApiTable.Builder();
         assertThatThrownBy(() -> table.serve(key, AuthorizationRule.open(), NONE, ListenerKind.CLIENT))
                 .hasMessageContaining("not for clients");
@@ -35,7 +35,7 @@ class ApiTableTest {
     }
 
     @Test
-    void versionsOutsideTheStableOnesAreRefused() {
+    void versionsOutsideTheStableOnesAreRejected() {
         ApiTable.Builder table = new ApiTable.Builder();
         table.serve(ApiKey.FETCH, 4, 18, AuthorizationRule.open(), NONE, ListenerKind.CLIENT);
         assertThatThrownBy(() -> table.serve(ApiKey.FETCH, 3, 18, AuthorizationRule.open(), NONE, ListenerKind.PEER))

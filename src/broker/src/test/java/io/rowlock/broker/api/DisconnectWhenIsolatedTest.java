@@ -19,7 +19,7 @@ class DisconnectWhenIsolatedTest {
             request -> cutOff.get());
 
     @Test
-    void aNodeThatIsCutOffSendsClientsAway() {
+    void anIsolatedNodeDisconnectsClients() {
         DescribeClusterRequest request = new DescribeClusterRequest();
         assertThat(context.answer(handler, request).clusterId()).isEqualTo("known");
         cutOff.set(true);

@@ -62,7 +62,7 @@ class LeaderHintsTest {
     }
 
     @Test
-    void tellProducersWhoLeadsAndWhereByNameAndById() {
+    void produceResponsesNameTheLeaderByTopicNameAndId() {
         int epoch = cluster.topic("orders").partitions().get(0).leaderEpoch();
         for (int version : new int[] {10, 12, 13}) {
             ProduceResponse response = produce(version, "client", ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -83,7 +83,7 @@ class LeaderHintsTest {
     @EnumSource(
             value = ErrorCode.class,
             names = {"NOT_LEADER_OR_FOLLOWER", "FENCED_LEADER_EPOCH"})
-    void tellConsumersWhoLeadsAndWhereOnTheirListener(ErrorCode error) {
+    void fetchResponsesNameTheLeaderOnTheClientsListener(ErrorCode error) {
         FetchResponse response = fetch(16, "peer", error);
         assertThat(only(response).currentLeader().leaderId()).isEqualTo(2);
         assertThat(response.nodeEndpoints())
@@ -95,7 +95,7 @@ class LeaderHintsTest {
     }
 
     @Test
-    void saveVersionsThatDoNotKnowThemAndAnswersWithoutTheError() {
+    void oldVersionsAndOtherResponsesGetNoHints() {
         assertThat(produce(9, "client", ErrorCode.NOT_LEADER_OR_FOLLOWER).nodeEndpoints())
                 .isEmpty();
         assertThat(fetch(15, "client", ErrorCode.NOT_LEADER_OR_FOLLOWER).nodeEndpoints())
@@ -106,7 +106,7 @@ class LeaderHintsTest {
     }
 
     @Test
-    void nameNobodyWhoCannotBeReached() {
+    void anUnreachableLeaderIsNotNamed() {
         cluster.stop(2);
         cluster.time.advance(Duration.ofSeconds(1));
         ProduceResponse response = produce(10, "client", ErrorCode.NOT_LEADER_OR_FOLLOWER);

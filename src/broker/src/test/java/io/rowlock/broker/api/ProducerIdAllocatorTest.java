@@ -81,7 +81,7 @@ class ProducerIdAllocatorTest {
     }
 
     @Test
-    void whoAsksWhileABlockIsFetchedWaitsForItAndTheStoreIsAskedOncePerBlock() {
+    void concurrentRequestsShareOneStoreCallPerBlock() {
         store.held = true;
         List<List<InitProducerIdResponse>> answers = new ArrayList<>();
         for (int i = 0; i < 1001; i++) {
@@ -97,7 +97,7 @@ class ProducerIdAllocatorTest {
     }
 
     @Test
-    void anOutageIsToldAsARetriableErrorAndEndsByItself() {
+    void anOutageGivesARetriableErrorUntilItEnds() {
         store.away = true;
         InitProducerIdResponse refused = context.answer(handler, idempotent());
         assertThat(refused.errorCode()).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code());

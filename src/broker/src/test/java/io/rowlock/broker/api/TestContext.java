@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A connection without a network: its event loop is whoever calls. */
+/** A request context without a network. Its event loop is the calling thread. */
 public record TestContext(short apiVersion, String listener, Scheduler scheduler) implements RequestContext {
 
     /** Hands a request over; the list fills when the answer comes. */

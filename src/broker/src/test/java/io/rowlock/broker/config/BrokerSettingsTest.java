@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BrokerSettingsTest {
 
     @Test
-    void whatIsSetNearerToTheNodeDecides() {
+    void theMostSpecificSourceWins() {
         BrokerSettings start = BrokerSettings.of(Map.of("max.connections", "1", "log.retention.ms", "5"));
         BrokerOverrides overrides =
                 new BrokerOverrides(Map.of("max.connections", "2"), Map.of(7, Map.of("max.connections", "3")));
@@ -32,7 +32,7 @@ class BrokerSettingsTest {
     }
 
     @Test
-    void overridesThatCannotBeUsedAreLeftOutAndToldOf() {
+    void unusableOverridesAreSkippedAndReported() {
         BrokerSettings start = BrokerSettings.of(Map.of("log.cleaner.dedupe.buffer.size", "4194304"));
         List<String> told = new ArrayList<>();
         BrokerSettings some = start.withUsable(
@@ -74,7 +74,7 @@ class BrokerSettingsTest {
     }
 
     @Test
-    void takesWhatIsWritten() {
+    void usesConfiguredValues() {
         BrokerSettings settings = BrokerSettings.of(Map.of(
                 "num.partitions", "3",
                 "auto.create.topics.enable", "FALSE",
@@ -108,7 +108,7 @@ class BrokerSettingsTest {
     }
 
     @Test
-    void allRequestsTogetherMayTakeNoLessThanOne() {
+    void theRequestMemoryMustFitTheLargestRequest() {
         Map<String, String> least = Map.of("socket.request.max.bytes", "1000", "queued.max.request.bytes", "1000");
         assertThat(BrokerSettings.of(least).queuedMaxRequestBytes()).isEqualTo(1000);
         assertThatThrownBy(() -> BrokerSettings.of(
@@ -130,19 +130,19 @@ class BrokerSettingsTest {
                         + " write a number from 1 to 2147482623",
                 "offsets.commit.timeout.ms|0|Invalid value 0 for configuration offsets.commit.timeout.ms: write a number of at"
                         + " least 1",
-                "zookeeper.connect|a:1|Kafka's zookeeper.connect means nothing here: there is no controller quorum and no"
-                        + " ZooKeeper; metadata lives in PostgreSQL",
-                "node.id|1|Kafka's node.id means nothing here: write rowlock.node-id",
-                "log.dirs|/data|Kafka's log.dirs means nothing here: write rowlock.data-dir",
+                "zookeeper.connect|a:1|Kafka's zookeeper.connect is not used by Rowlock: there is no controller quorum and no"
+                        + " ZooKeeper; metadata is stored in PostgreSQL",
+                "node.id|1|Kafka's node.id is not used by Rowlock: write rowlock.node-id",
+                "log.dirs|/data|Kafka's log.dirs is not used by Rowlock: write rowlock.data-dir",
                 "log.cleaner.threads|0|Invalid value 0 for configuration log.cleaner.threads: write a number from 1 to 1024",
                 "log.cleaner.io.buffer.load.factor|0|Invalid value 0 for configuration log.cleaner.io.buffer.load.factor: write"
                         + " a number above 0 and up to 1",
-                "log.cleaner.dedupe.buffer.size|1048575|log.cleaner.dedupe.buffer.size=1048575 is too little for"
+                "log.cleaner.dedupe.buffer.size|1048575|log.cleaner.dedupe.buffer.size=1048575 is too small for"
                         + " log.cleaner.threads=1: write at least 1048576",
                 "default.replication.factor|0|Invalid value 0 for configuration default.replication.factor: write a number of"
                         + " at least 1",
             })
-    void refusesWithWhatToWriteInstead(String name, String value, String message) {
+    void rejectsWithWhatToWriteInstead(String name, String value, String message) {
         assertThatThrownBy(() -> BrokerSettings.of(Map.of(name, value)))
                 .isInstanceOfSatisfying(
                         InvalidSettingException.class,

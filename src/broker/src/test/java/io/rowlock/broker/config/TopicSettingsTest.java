@@ -114,7 +114,7 @@ class TopicSettingsTest {
 
     /** Coarser names are told behind the finest, and only there. */
     @Test
-    void saysNothingOfACoarserNameAlone() {
+    void listsNoSynonymIfOnlyACoarserNameIsSet() {
         SettingValue hours = described("segment.ms", Map.of(), BrokerSettings.of(Map.of("log.roll.hours", "2")));
         assertThat(hours.value()).isEqualTo("7200000");
         assertThat(hours.source()).isEqualTo(SettingSource.DEFAULT_CONFIG);
@@ -177,11 +177,11 @@ class TopicSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "preallocate,true,'preallocate=true is not supported by this version: segment files are not allocated in advance; leave"
+        "preallocate,true,'preallocate=true is not supported by this version: segment files are never preallocated; leave"
                 + " it out, or write false'",
         "remote.storage.enable,true,'remote.storage.enable=true is not supported by this version: there is no tiered storage; leave it out, or write false'"
     })
-    void refusesByNameWhatItWouldNotDo(String name, String value, String message) {
+    void rejectsUnsupportedValuesByName(String name, String value, String message) {
         assertThatThrownBy(() -> TopicConfigs.accept(name, value)).hasMessage(message);
     }
 
@@ -206,10 +206,9 @@ class TopicSettingsTest {
     }
 
     @Test
-    void refusesANullValue() {
+    void rejectsANullValue() {
         assertThatThrownBy(() -> TopicConfigs.accept("segment.bytes", null))
-                .hasMessage(
-                        "Null value not supported for topic config segment.bytes: leave it out to have the default");
+                .hasMessage("Null value not supported for topic config segment.bytes: leave it out to use the default");
     }
 
     private static SettingValue described(String name, Map<String, String> own, BrokerSettings broker) {

@@ -178,7 +178,7 @@ class KafkaListenerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
-    void everyVersionOfApiVersionsTellsWhatIsServedToClients(int version) throws Exception {
+    void everyVersionOfApiVersionsListsTheClientApis(int version) throws Exception {
         try (RawClient client = new RawClient(port)) {
             ApiVersionsResponse response = ask(client, version, versions());
             assertThat(response.errorCode()).isZero();
@@ -198,7 +198,7 @@ class KafkaListenerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {6, 99, Short.MAX_VALUE})
-    void anUnknownVersionOfApiVersionsIsAnsweredInVersionZeroAndTheClientGoesOn(int version) throws Exception {
+    void anUnknownVersionOfApiVersionsGetsAVersionZeroResponse(int version) throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send(ApiKey.API_VERSIONS, version, 3, versions(), 5);
             ApiVersionsResponse response = (ApiVersionsResponse) client.receive(ApiKey.API_VERSIONS, 0, 3);
@@ -225,7 +225,7 @@ class KafkaListenerTest {
     }
 
     @Test
-    void aClientThatMeantAnotherNodeIsToldSo() throws Exception {
+    void aClientThatExpectsAnotherNodeMustRebootstrap() throws Exception {
         try (RawClient client = new RawClient(port)) {
             assertThat(ask(client, 5, versions().setClusterId(CLUSTER).setNodeId(NODE))
                             .errorCode())
@@ -243,7 +243,7 @@ class KafkaListenerTest {
     }
 
     @Test
-    void whatCannotBeUnderstoodClosesTheConnectionAndNobodyElseNotices() throws Exception {
+    void aMalformedRequestClosesOnlyItsConnection() throws Exception {
         List<byte[]> frames = List.of(
                 new byte[0],
                 new byte[7],
@@ -364,7 +364,7 @@ class KafkaListenerTest {
     }
 
     @Test
-    void answersKeepTheOrderOfTheRequestsWhoeverGivesThemWhenever() throws Exception {
+    void responsesAreSentInRequestOrder() throws Exception {
         try (RawClient client = new RawClient(port)) {
             int requests = 40;
             for (int i = 0; i < requests; i++) {
@@ -386,7 +386,7 @@ class KafkaListenerTest {
     }
 
     @Test
-    void aProducerThatWantsNoAnswerGetsNone() throws Exception {
+    void acksZeroGetsNoResponse() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send(ApiKey.PRODUCE, 9, 1, new ProduceRequest().setAcks((short) 0));
             client.send(ApiKey.PRODUCE, 9, 2, new ProduceRequest().setAcks((short) 1));
@@ -414,7 +414,7 @@ class KafkaListenerTest {
     }
 
     @Test
-    void recordsThatLeaveAreReleasedOnceAndSoAreThoseThatDoNot() throws Exception {
+    void sentAndUnsentRecordsAreReleasedOnce() throws Exception {
         BlockingQueue<Consumer<FetchResponse>> fetches = new LinkedBlockingQueue<>();
         fetch = (context, request, reply) -> fetches.add(reply);
         ZeroRecords sent = new ZeroRecords(3_000_000);

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/** A client that says what it is told to, byte by byte if need be. */
+/** A client that sends exactly the given bytes. */
 public final class RawClient implements AutoCloseable {
     private static final int PATIENCE_MS = 60_000;
 

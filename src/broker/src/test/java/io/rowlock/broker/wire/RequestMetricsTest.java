@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What requests over a real connection count for, on a clock that only their handler moves. */
+/** Request metrics over a real connection, with a clock that only the handler advances. */
 @Timeout(60)
 class RequestMetricsTest {
     private static final int VERSION = 12;
@@ -81,7 +81,7 @@ class RequestMetricsTest {
     }
 
     @Test
-    void theTimeForWhichAFetchWaitsIsApartFromTheWorkOnIt() throws Exception {
+    void aFetchsWaitIsMeasuredSeparately() throws Exception {
         try (RawClient client =
                 new RawClient(listener.start().toCompletableFuture().get())) {
             for (int id = 1; id <= 2 * TIMED_ONE_IN; id++) {

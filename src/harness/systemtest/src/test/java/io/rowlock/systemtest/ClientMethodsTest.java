@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
         client = "kafka-clients",
         version = "4.4.0",
         what =
-                "every method of the admin client, the consumer and the producer: each does what it is for, or is refused by name")
+                "every method of the admin client, the consumer and the producer: each works, or fails with an error that names the unsupported feature")
 class ClientMethodsTest {
     /** Of kafka-clients. */
     static final String VERSION = "4.4.0";

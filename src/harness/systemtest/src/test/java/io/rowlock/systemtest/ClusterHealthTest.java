@@ -88,7 +88,7 @@ class ClusterHealthTest {
     void aNodeThatIsCutOffIsNotReadyWhileOthersSaySo() {
         cluster.processes().postgresLink(2).cut();
         try {
-            http(2).awaitFailure("ready", "the others have taken it for dead");
+            http(2).awaitFailure("ready", "the other nodes have fenced it");
             http(2).awaitPass("live");
             http(1).awaitPass("ready");
             http(3).awaitPass("ready");
@@ -148,7 +148,7 @@ class ClusterHealthTest {
         cluster.processes().postgresLink(2).cut();
         node.launch();
         try {
-            http(2).awaitFailure("started", "has come to this: database");
+            http(2).awaitFailure("started", "current step: database");
             http(2).awaitFailure("ready", "the node is starting");
             http(2).awaitPass("live");
         } finally {
@@ -174,7 +174,7 @@ class ClusterHealthTest {
                 lock.execute("SELECT 1 FROM rowlock.cluster FOR UPDATE");
             }
             node.resume();
-            http(3).awaitFailure("ready", "the other nodes took this one for dead; it registers anew by itself");
+            http(3).awaitFailure("ready", "the other nodes have fenced this node; it registers again automatically");
             http(3).awaitPass("live");
             sql.rollback();
         } finally {

@@ -101,8 +101,8 @@ class CompatibilityTest {
     }
 
     private static String lock(String client) throws IOException {
-        return Files.readString(
-                ProjectLayout.root().resolve("src/harness/systemtest/src/test/javascript/" + client + "/package-lock.json"));
+        return Files.readString(ProjectLayout.root()
+                .resolve("src/harness/systemtest/src/test/javascript/" + client + "/package-lock.json"));
     }
 
     private void askForApis(ServerProcess server) {
@@ -127,7 +127,7 @@ class CompatibilityTest {
     }
 
     private static String apisNotServed() {
-        MarkdownTable table = new MarkdownTable("APIs", "why not");
+        MarkdownTable table = new MarkdownTable("APIs", "reason");
         NotServedApis.BY_REASON.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getValue().get(0).id))
                 .forEach(entry -> table.row(
@@ -177,7 +177,7 @@ class CompatibilityTest {
 
     /** What {@link KafkaToolListTest} runs. */
     private static String tools() {
-        MarkdownTable table = new MarkdownTable("tool", "arguments", "works", "or says");
+        MarkdownTable table = new MarkdownTable("tool", "arguments", "works", "error message");
         for (String line : KafkaToolListTest.table().lines().toList()) {
             String[] cells = line.split("\\|", -1);
             if (line.startsWith("#")
@@ -192,7 +192,7 @@ class CompatibilityTest {
             table.row(
                     tool.substring(tool.lastIndexOf('.') + 1),
                     code(cells[1].strip().replace("@server", "--bootstrap-server …")),
-                    refused ? "no" : verdict.equals("local") ? "asks no broker" : "yes",
+                    refused ? "no" : verdict.equals("local") ? "needs no broker" : "yes",
                     refused ? cells[3].strip() : "");
         }
         return table.toString();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Proves(
         client = "kafka-clients",
         version = "4.4.0",
-        what = "settings of topics and brokers and levels of loggers changed at run time")
+        what = "topic settings, broker settings and log levels changed at run time")
 class ConfigChangeTest {
 
     private static final String STATIC_SEGMENT_BYTES = "30000000";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dtest=ConfigurationTest -Drowlock.docs.write=true}.
  */
 class ConfigurationTest {
-    private static final String MEANS_NOTHING = " means nothing here: ";
+    private static final String NOT_USED = " is not used by Rowlock: ";
     private static final Pattern OURS = Pattern.compile("rowlock\\.[a-z.<>-]*[a-z]");
 
     @Test
@@ -73,7 +73,7 @@ class ConfigurationTest {
         for (Setting setting : NodeConfigs.all()) {
             String rejection = String.valueOf(catchThrowable(() -> BrokerConfigs.accept(setting.name(), ""))
                     .getMessage());
-            String advice = rejection.substring(rejection.indexOf(MEANS_NOTHING) + MEANS_NOTHING.length());
+            String advice = rejection.substring(rejection.indexOf(NOT_USED) + NOT_USED.length());
             byAdvice.computeIfAbsent(advice, key -> new TreeSet<>()).add(setting.name());
         }
         MarkdownTable table = new MarkdownTable("Kafka's", "Rowlock's");

@@ -40,7 +40,7 @@ class HealthTest {
     @ParameterizedTest
     @CsvSource({
         "vert.x-eventloop-thread, event loop",
-        "rowlock-owner, owner of partitions",
+        "rowlock-owner, partition owner thread",
         "rowlock-scheduler, scheduler"
     })
     void aThreadThatHangsIsNamedAndANodeWithoutOneIsAlive(String thread, String named) throws Exception {
@@ -60,7 +60,7 @@ class HealthTest {
         http.awaitPass("ready");
         try (StandingThread standing = StandingThread.in(debugPort, "vert.x-eventloop-thread")) {
             assertThat(standing).isNotNull();
-            http.awaitFailure("ready", "does not answer");
+            http.awaitFailure("ready", "does not respond");
         }
         http.awaitPass("ready");
     }

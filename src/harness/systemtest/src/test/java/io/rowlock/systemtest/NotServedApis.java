@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 final class NotServedApis {
     static final Map<String, List<ApiKeys>> BY_REASON = Map.ofEntries(
             entry(
-                    "transactions are not in this version",
+                    "transactions are not supported",
                     List.of(
                             ApiKeys.ADD_PARTITIONS_TO_TXN,
                             ApiKeys.ADD_OFFSETS_TO_TXN,
@@ -20,10 +20,10 @@ final class NotServedApis {
                             ApiKeys.DESCRIBE_TRANSACTIONS,
                             ApiKeys.LIST_TRANSACTIONS)),
             entry(
-                    "groups of the consumer protocol (KIP-848) are not in this version; those of the classic protocol are",
+                    "the consumer group protocol (KIP-848) is not supported; use the classic protocol",
                     List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE)),
             entry(
-                    "share groups (KIP-932) are not in this version",
+                    "share groups (KIP-932) are not supported",
                     List.of(
                             ApiKeys.SHARE_GROUP_HEARTBEAT,
                             ApiKeys.SHARE_GROUP_DESCRIBE,
@@ -38,13 +38,13 @@ final class NotServedApis {
                             ApiKeys.DELETE_SHARE_GROUP_STATE,
                             ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY)),
             entry(
-                    "streams groups (KIP-1071) are not in this version; Kafka Streams runs on groups of the classic protocol",
+                    "streams groups (KIP-1071) are not supported; Kafka Streams works with the classic protocol",
                     List.of(
                             ApiKeys.STREAMS_GROUP_HEARTBEAT,
                             ApiKeys.STREAMS_GROUP_DESCRIBE,
                             ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE)),
             entry(
-                    "authentication and access control are not in this version",
+                    "authentication and authorization are not supported",
                     List.of(
                             ApiKeys.SASL_HANDSHAKE,
                             ApiKeys.SASL_AUTHENTICATE,
@@ -57,18 +57,16 @@ final class NotServedApis {
                             ApiKeys.DESCRIBE_DELEGATION_TOKEN,
                             ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                             ApiKeys.ALTER_USER_SCRAM_CREDENTIALS)),
+            entry("quotas are not supported", List.of(ApiKeys.DESCRIBE_CLIENT_QUOTAS, ApiKeys.ALTER_CLIENT_QUOTAS)),
             entry(
-                    "quotas are not in this version",
-                    List.of(ApiKeys.DESCRIBE_CLIENT_QUOTAS, ApiKeys.ALTER_CLIENT_QUOTAS)),
-            entry(
-                    "there is no quorum of controllers: metadata lives in PostgreSQL",
+                    "there is no controller quorum: metadata is stored in PostgreSQL",
                     List.of(
                             ApiKeys.DESCRIBE_QUORUM,
                             ApiKeys.UNREGISTER_CONTROLLER,
                             ApiKeys.ADD_RAFT_VOTER,
                             ApiKeys.REMOVE_RAFT_VOTER)),
             entry(
-                    "clients' metrics are not collected (KIP-714), and clients that would send them see that they are not wanted",
+                    "client telemetry (KIP-714) is not supported, so clients do not send it",
                     List.of(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, ApiKeys.PUSH_TELEMETRY)));
 
     private NotServedApis() {}

@@ -57,7 +57,7 @@ class PostgresLateTest {
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> {
                     assertThat(node.isAlive()).as(node::output).isTrue();
-                    return node.standardOutput().contains("PostgreSQL is not there yet");
+                    return node.standardOutput().contains("Waiting for PostgreSQL");
                 });
         return node;
     }

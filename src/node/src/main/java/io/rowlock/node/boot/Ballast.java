@@ -9,8 +9,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
- * A file that takes a little of the disk, and is thrown off when a start finds the disk full: a PostgreSQL on it lets nobody
- * in without writing something first.
+ * A 16 MiB file that is deleted if the disk is full at startup. A PostgreSQL on the same disk must write before it
+ * accepts connections.
  */
 final class Ballast {
 
@@ -22,7 +22,7 @@ final class Ballast {
 
     private Ballast() {}
 
-    /** Throws it off where the disk is full, and takes it on where there is room for it and more. */
+    /** Deletes the file if the disk is full, and creates it if there is room to spare. */
     static void adjust(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         long free = disk.usableBytes(directory);
@@ -32,7 +32,7 @@ final class Ballast {
             disk.deleteIfExists(file);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The disk of {0} is full: {1} MiB that were kept for this start are given up. Add space before the next.",
+                    "The disk of {0} is full: {1} MiB of reserved space were released for this start. Add disk space before the next start.",
                     directory,
                     BYTES >> 20);
         }

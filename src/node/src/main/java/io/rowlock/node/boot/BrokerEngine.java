@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/** The broker as the node runs it. */
+/** The {@link Engine} that runs the broker in a node. */
 @Singleton
 public class BrokerEngine implements Engine {
 
@@ -41,7 +41,7 @@ public class BrokerEngine implements Engine {
                         context.metadata()),
                 addresses(settings, true),
                 addresses(settings, false));
-        // On the class path where the build has it; it is on where OpenTelemetry's agent is attached.
+        // The tracing module is optional. It is active only if OpenTelemetry's agent is attached.
         ServiceLoader.load(RequestTrace.class)
                 .findFirst()
                 .filter(RequestTrace::isOn)

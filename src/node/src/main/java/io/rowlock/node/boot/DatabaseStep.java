@@ -14,13 +14,13 @@ import java.util.Objects;
 import org.flywaydb.core.api.FlywayException;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches PostgreSQL, checks it, and brings its schema up to date. */
+/** Connects to PostgreSQL, checks it, and migrates its schema. */
 final class DatabaseStep implements Step {
 
     private static final System.Logger LOG = System.getLogger(DatabaseStep.class.getName());
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** Between two tries to change a table that is in use, for those who queued behind the first one. */
+    /** The pause between attempts to alter a locked table, so that the statements queued behind the attempt can run. */
     private static final Duration LOCK_RETRY_PAUSE = Duration.ofSeconds(3);
 
     private final StartupWait startupWait;
@@ -30,16 +30,16 @@ final class DatabaseStep implements Step {
     private final SchemaMigration migration;
 
     /**
-     * @param patience with a PostgreSQL that is away, and with others who use what the schema's next version changes
-     * @param embedded null where PostgreSQL is not the node's own
+     * @param startupWait limits the wait for an unreachable PostgreSQL, and for tables that other sessions lock
+     * @param embedded null for an external PostgreSQL
      */
     DatabaseStep(
-            StartupWait patience,
+            StartupWait startupWait,
             @Nullable EmbeddedPostgresStep embedded,
             String url,
             Pools pools,
             SchemaMigration migration) {
-        this.startupWait = patience;
+        this.startupWait = startupWait;
         this.embedded = embedded;
         this.url = url;
         this.pools = pools;
@@ -80,7 +80,7 @@ final class DatabaseStep implements Step {
         }
     }
 
-    /** Returns false if it was given up. */
+    /** Returns false if the wait was cancelled. */
     boolean connect() throws InterruptedException {
         if (embedded != null) {
             embedded.awaitReady();
@@ -97,7 +97,7 @@ final class DatabaseStep implements Step {
         void run() throws InterruptedException, DatabaseProblem;
     }
 
-    /** Returns false if it was given up. */
+    /** Returns false if the wait was cancelled. */
     private boolean retry(Attempt attempt) throws InterruptedException {
         startupWait.begin();
         do {
@@ -108,7 +108,7 @@ final class DatabaseStep implements Step {
                 if (!e.isTemporary() || startupWait.isExpired()) {
                     throw unusable(e);
                 }
-                startupWait.logProgress("PostgreSQL is not there yet: " + e.getMessage());
+                startupWait.logProgress("Waiting for PostgreSQL: " + e.getMessage());
             }
         } while (startupWait.pause(PAUSE));
         return false;
@@ -126,7 +126,8 @@ final class DatabaseStep implements Step {
                 if (!SchemaMigration.isLockTimeout(e)) {
                     throwIfTemporary(e);
                     throw notMigrated(
-                            e, "Give the user the right to create it, or start the version of Rowlock that made it.");
+                            e,
+                            "Grant the user the privilege to create it, or start the Rowlock version that created it.");
                 }
                 if (!waits) {
                     startupWait.begin();
@@ -134,10 +135,11 @@ final class DatabaseStep implements Step {
                 }
                 if (startupWait.isExpired()) {
                     throw notMigrated(
-                            e, "Others use a table that changes: see in pg_locks who does, and start the node again.");
+                            e,
+                            "Another session locks a table that the migration changes: find"
+                                    + " it in pg_locks, and start the node again.");
                 }
-                startupWait.logProgress(
-                        "The schema cannot be brought up to date while others use a table that changes.");
+                startupWait.logProgress("The schema migration is waiting for a table that another session locks.");
             }
         } while (startupWait.pause(LOCK_RETRY_PAUSE));
     }
@@ -153,8 +155,8 @@ final class DatabaseStep implements Step {
     private StartupException notMigrated(FlywayException e, String advice) {
         return new StartupException(
                 ExitCode.DATABASE,
-                "The schema 'rowlock' in PostgreSQL at " + DatabaseUrl.withoutSecrets(url)
-                        + " cannot be brought up to date: " + firstLine(e) + " " + advice,
+                "The schema 'rowlock' in PostgreSQL at " + DatabaseUrl.withoutSecrets(url) + " cannot be migrated: "
+                        + firstLine(e) + " " + advice,
                 e);
     }
 
@@ -163,7 +165,7 @@ final class DatabaseStep implements Step {
                 ? "PostgreSQL at " + DatabaseUrl.withoutSecrets(url) + " cannot be used: " + problem.getMessage() + " "
                         + problem.advice()
                 : "The embedded PostgreSQL cannot be used: " + problem.getMessage()
-                        + " See its log in the folder postgresql of the data directory.";
+                        + " See its log in postgresql/log in the data directory.";
         return new StartupException(ExitCode.DATABASE, message, problem);
     }
 
@@ -175,7 +177,7 @@ final class DatabaseStep implements Step {
         return DatabaseProblem.firstLine(deepest) + ".";
     }
 
-    /** Lets go of the idle connections, so that an embedded server stops without cutting any. */
+    /** Closes idle connections, so that an embedded server stops without aborting any. */
     @Override
     public void stop() {
         pools.flush(AgroalDataSource.FlushMode.ALL);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the data directory: its lock proves that no other process of this machine uses it. */
+/** Opens and locks the data directory. The lock proves that no other process on this machine uses it. */
 final class DirectoryStep implements Step {
 
     private final LogEnvironment environment;
@@ -37,22 +37,22 @@ final class DirectoryStep implements Step {
         this.path = path.toAbsolutePath().normalize();
     }
 
-    /** After the start. */
+    /** Available after {@link #start}. */
     LogDirectory directory() {
         return Objects.requireNonNull(directory);
     }
 
-    /** What this node saw of the cluster's metadata; after the start. */
+    /** The newest metadata that this node has seen. Available after {@link #start}. */
     LastSeenMetadataFile seen() {
         return Objects.requireNonNull(seen);
     }
 
-    /** Where it is noted under which broker epoch this node has the directory; after the start. */
+    /** The broker epoch recorded in the directory. Available after {@link #start}. */
     BrokerEpochFile epoch() {
         return Objects.requireNonNull(epoch);
     }
 
-    /** After the start. */
+    /** Available after {@link #start}. */
     IdentityStep.Claim claim() {
         return new IdentityStep.Claim(nodeId, path, directory().id(), lockedAtNanos);
     }
@@ -79,16 +79,16 @@ final class DirectoryStep implements Step {
         } catch (AccessDeniedException e) {
             throw failure(
                     "cannot be written to (access to " + e.getFile()
-                            + " is denied): give this user the right to, or name another rowlock.data-dir.",
+                            + " is denied): give this user write permission, or set another rowlock.data-dir.",
                     e);
         } catch (FileAlreadyExistsException | NotDirectoryException e) {
-            throw failure("is a file: name a directory in rowlock.data-dir.", e);
+            throw failure("is a file: set rowlock.data-dir to a directory.", e);
         } catch (NoSuchFileException e) {
-            throw failure("cannot be created: name a directory that this user may create in rowlock.data-dir.", e);
+            throw failure("cannot be created: set rowlock.data-dir to a directory that this user may create.", e);
         } catch (CorruptLogException e) {
             throw failure("is damaged (" + e.getMessage() + "): restore that file from a backup.", e);
         } catch (IOException e) {
-            throw failure("cannot be used (" + e + "): correct that, or name another rowlock.data-dir.", e);
+            throw failure("cannot be used (" + e + "): correct that, or set another rowlock.data-dir.", e);
         }
     }
 
@@ -109,8 +109,7 @@ final class DirectoryStep implements Step {
             throw new StartupException(
                     ExitCode.DATA_DIRECTORY,
                     "The data directory " + path
-                            + " belongs to an embedded broker, whose topics a node cannot serve: name"
-                            + " another rowlock.data-dir.");
+                            + " belongs to an embedded broker, whose topics a node cannot serve: set another rowlock.data-dir.");
         }
     }
 

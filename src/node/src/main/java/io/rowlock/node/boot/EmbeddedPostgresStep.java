@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Launches the node's own PostgreSQL, which comes up while Quarkus does; {@link DatabaseStep} waits for it. */
+/** Launches the embedded PostgreSQL, which starts in parallel with Quarkus. {@link DatabaseStep} waits for it. */
 final class EmbeddedPostgresStep implements Step {
 
-    /** How long a node waits for a server of its own, which may be recovering, or slow on a busy machine. */
+    /** How long to wait for the server, which may be recovering or slow on a busy machine. */
     static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private final Path dataDirectory;
@@ -30,7 +30,7 @@ final class EmbeddedPostgresStep implements Step {
         try {
             EmbeddedPostgres launched = EmbeddedPostgres.launch(dataDirectory);
             postgres = launched;
-            // Where Quarkus looks for what it was told.
+            // Quarkus reads its configuration from system properties.
             System.setProperty("quarkus.datasource.jdbc.url", launched.jdbcUrl());
             System.setProperty("quarkus.datasource.username", launched.username());
             System.setProperty("quarkus.datasource.password", launched.password());

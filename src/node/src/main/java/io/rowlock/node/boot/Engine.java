@@ -14,15 +14,15 @@ import io.rowlock.ports.Scheduler;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** What serves clients, once the node is a member of its cluster. */
+/** The component that serves clients once the node has joined its cluster. */
 public interface Engine {
 
     /**
-     * What the engine works with; all of it outlives the engine.
+     * The components that the engine uses. All of them outlive it.
      *
      * @param directory locked; the engine marks the clean shutdown when it has closed all logs
-     * @param membership kept by the node, which stops the engine when another process has its id
-     * @param metadata shows the node's registration already
+     * @param membership maintained by the node, which stops the engine if another process takes its id
+     * @param metadata already contains the node's registration
      */
     record Context(
             NodeSettings settings,
@@ -37,18 +37,18 @@ public interface Engine {
             MetadataCache metadata) {}
 
     /**
-     * Opens the logs and the listeners; blocks until clients are served. Throws {@link StartupException} for what the
-     * operator can mend, and then has closed all that it opened.
+     * Opens the logs and the listeners, and blocks until clients are served. Throws {@link StartupException} for a
+     * problem that the operator can fix, after closing all that it opened.
      */
     void start(Context context) throws Exception;
 
-    /** What is wrong with it; null unless it runs. Any thread. */
+    /** The health checks, or null if the engine is not running. Any thread. */
     @Nullable
     BrokerHealth health();
 
-    /** Tells what it does and has done, if it runs. Any thread that may wait for a moment. */
+    /** Writes the metrics to {@code sink}, if the engine is running. May block briefly. */
     void read(MetricSink sink);
 
-    /** Closes the listeners and the logs; blocks until everything acknowledged is safe. */
+    /** Closes the listeners and the logs. Blocks until all acknowledged records are durable. */
     void stop() throws Exception;
 }

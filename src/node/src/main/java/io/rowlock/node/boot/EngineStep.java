@@ -13,7 +13,7 @@ final class EngineStep implements Step {
     private final Engine engine;
     private final Supplier<Engine.Context> context;
 
-    /** @param context asked when the step begins */
+    /** @param context called when the step starts */
     EngineStep(Engine engine, Supplier<Engine.Context> context) {
         this.engine = engine;
         this.context = context;
@@ -26,14 +26,14 @@ final class EngineStep implements Step {
 
     @Override
     public void start() throws Exception {
-        Engine.Context world = context.get();
-        world.settings().listeners().stream()
+        Engine.Context engineContext = context.get();
+        engineContext.settings().listeners().stream()
                 .filter(ListenerSettings::needsProxy)
                 .forEach(EngineStep::warnAboutProxy);
         try {
-            engine.start(world);
+            engine.start(engineContext);
         } catch (ListenException e) {
-            String key = "rowlock.listeners." + nameOf(world.settings(), e.port());
+            String key = "rowlock.listeners." + nameOf(engineContext.settings(), e.port());
             throw new StartupException(
                     ExitCode.ADDRESS,
                     "Rowlock " + e.getMessage() + ": stop what listens there, or set another " + key + ".port (or "

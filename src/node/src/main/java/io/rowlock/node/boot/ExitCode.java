@@ -1,20 +1,20 @@
 package io.rowlock.node.boot;
 
-/** How the process ends. A node that SIGTERM stopped in order ends with 143, as the JVM has it. */
+/** The exit codes of the process. After a clean shutdown on SIGTERM, the JVM exits with 143. */
 public enum ExitCode {
-    /** Stopped in order, by its own decision. */
+    /** A clean exit without a signal. */
     OK(0),
-    /** A defect: the log has more. */
+    /** A bug. The log has the details. */
     UNEXPECTED(1),
     /** A setting is unknown or wrong. */
     CONFIGURATION(2),
     /** The data directory cannot be used: locked by another process, not writable, damaged. */
     DATA_DIRECTORY(3),
-    /** PostgreSQL cannot be reached, refuses, or cannot be used. */
+    /** PostgreSQL is unreachable, rejects the node, or is unsuitable. */
     DATABASE(4),
     /** Another node has the node id; also when it was taken over while this node ran. */
     NODE_ID(5),
-    /** An address that the node should listen on is taken or not this machine's. */
+    /** A listener address is in use, or does not belong to this machine. */
     ADDRESS(6);
 
     private final int code;

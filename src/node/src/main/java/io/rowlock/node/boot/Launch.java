@@ -13,11 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps before Quarkus: settings, data directory, and the launch of the embedded PostgreSQL, which then comes up
- * beside Quarkus. The application takes it from there.
+ * The startup steps before Quarkus: reading the settings, locking the data directory and launching the embedded
+ * PostgreSQL. {@link RowlockApplication} continues from there.
  *
  * @param begunAtMillis wall-clock time when the process began
- * @param embedded null where PostgreSQL is not the node's own
+ * @param embedded null for an external PostgreSQL
  */
 record Launch(
         long begunAtMillis,

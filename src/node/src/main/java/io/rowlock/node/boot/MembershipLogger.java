@@ -6,7 +6,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the log how the membership fares, and ends the node when another process has its id. */
+/** Logs changes of the node's lease and registration. Stops the node if another process takes its id. */
 final class MembershipLogger implements Membership.Listener {
 
     private static final System.Logger LOG = System.getLogger(MembershipLogger.class.getName());
@@ -21,8 +21,8 @@ final class MembershipLogger implements Membership.Listener {
     public void onLeaseExpired(@Nullable Throwable lastFailure) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "The lease of node " + nodeId + " ran out because PostgreSQL did not confirm it; the node goes on with"
-                        + " what needs no change of metadata"
+                "The lease of node " + nodeId + " has lapsed because PostgreSQL did not confirm its renewal; the node"
+                        + " continues to serve requests that need no metadata change"
                         + (lastFailure == null ? "" : " (" + lastFailure.getMessage() + ")"));
     }
 
@@ -30,15 +30,15 @@ final class MembershipLogger implements Membership.Listener {
     public void onLeaseRestored(Duration outage) {
         LOG.log(
                 System.Logger.Level.INFO,
-                "The lease of node " + nodeId + " is confirmed again, " + outage.toMillis() + " ms after it ran out");
+                "The lease of node " + nodeId + " is confirmed again, " + outage.toMillis() + " ms after it lapsed");
     }
 
     @Override
     public void onFenced(long brokerEpoch) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "The other nodes took node " + nodeId + " for dead (broker epoch " + brokerEpoch
-                        + "), or PostgreSQL does not know it any more: it registers anew");
+                "The other nodes fenced node " + nodeId + " (broker epoch " + brokerEpoch
+                        + "), or PostgreSQL lost its registration: it registers again");
     }
 
     @Override
@@ -46,7 +46,7 @@ final class MembershipLogger implements Membership.Listener {
         LOG.log(
                 System.Logger.Level.INFO,
                 "Node " + nodeId + " is a member again (broker epoch " + registered.brokerEpoch() + "), "
-                        + absence.toMillis() + " ms after it heard that it was not");
+                        + absence.toMillis() + " ms after it detected that it was fenced");
     }
 
     @Override

@@ -27,7 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Takes the node id for this data directory, and keeps it until the stop gives it back. */
+/** Registers the node with its data directory, and holds the lease until the node stops. */
 final class MembershipStep implements Step {
 
     private static final System.Logger LOG = System.getLogger(MembershipStep.class.getName());
@@ -52,7 +52,7 @@ final class MembershipStep implements Step {
         this.membership = new Membership(store, clock, scheduler, registration(settings, directory), epoch, listener);
     }
 
-    /** Joined after the start. */
+    /** The membership, which is joined after {@link #start}. */
     Membership membership() {
         return membership;
     }
@@ -91,8 +91,8 @@ final class MembershipStep implements Step {
                 if (attempt == ATTEMPTS) {
                     throw new StartupException(
                             ExitCode.DATABASE,
-                            "PostgreSQL did not take the registration of node " + settings.nodeId() + ": "
-                                    + e.getMessage() + " See to PostgreSQL, and start the node again.",
+                            "PostgreSQL failed to register node " + settings.nodeId() + ": " + e.getMessage()
+                                    + " Check PostgreSQL, and start the node again.",
                             e);
                 }
             }
@@ -102,9 +102,9 @@ final class MembershipStep implements Step {
     private StartupException heldByOther(RegistrationResult.HeldByOther other) {
         return new StartupException(
                 ExitCode.NODE_ID,
-                "Node id " + settings.nodeId() + " belongs to another data directory, whose lease runs for "
+                "Node id " + settings.nodeId() + " belongs to another data directory, whose lease expires in "
                         + Math.max(1, other.remaining().toSeconds())
-                        + " s more unless that node renews it: give this node another rowlock.node-id, or stop the"
+                        + " s unless that node renews it: give this node another rowlock.node-id, or stop the"
                         + " other one.");
     }
 
@@ -128,7 +128,7 @@ final class MembershipStep implements Step {
         try {
             return stage.toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new MetadataUnavailableException("no answer within " + limit.toSeconds() + " s.", e);
+            throw new MetadataUnavailableException("no response within " + limit.toSeconds() + " s.", e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Follows the cluster's metadata, and waits until it shows this node's registration. */
+/** Starts following the cluster's metadata, and waits until it contains this node's registration. */
 final class MetadataStep implements Step {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -16,7 +16,7 @@ final class MetadataStep implements Step {
     private final ChangeNotifications announcements;
     private final LongSupplier version;
 
-    /** @param version the version to wait for, asked when the step begins */
+    /** @param version supplies the version to wait for, when the step starts */
     MetadataStep(MetadataCache metadata, ChangeNotifications announcements, LongSupplier version) {
         this.metadata = metadata;
         this.announcements = announcements;
@@ -37,8 +37,8 @@ final class MetadataStep implements Step {
             metadata.close();
             throw new StartupException(
                     ExitCode.DATABASE,
-                    "PostgreSQL did not show the cluster's metadata: " + e.getMessage()
-                            + " See to PostgreSQL, and start the node again.",
+                    "Cannot load the cluster's metadata from PostgreSQL: " + e.getMessage()
+                            + " Check PostgreSQL, and start the node again.",
                     e);
         }
         announcements.start();

@@ -8,23 +8,23 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Gives back to the system, from time to time, what the JVM has freed outside its heap. Its compilers take tens of megabytes for a moment,
- * which the C library would keep for good. As {@code -XX:TrimNativeHeapInterval}, which a jar cannot ask for.
+ * Periodically returns freed native memory to the operating system. The JIT compilers briefly use tens of megabytes,
+ * which the C library would otherwise retain. Equivalent to {@code -XX:TrimNativeHeapInterval}, which a jar cannot set.
  */
 final class NativeHeapStep implements Step {
 
     private static final System.Logger LOG = System.getLogger(NativeHeapStep.class.getName());
 
-    /** By then the compilers are done with the start, and the JVM has let go of what they took. */
+    /** By then the compilers have finished the startup code, and the JVM has freed their memory. */
     private static final Duration FIRST = Duration.ofSeconds(15);
 
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final Scheduler scheduler;
 
-    /** It takes milliseconds, for which no timer is to wait. */
+    /** A trim takes milliseconds, so it must not run on the scheduler's thread. */
     private final WorkerPool thread = new WorkerPool(
-            "rowlock-trim", 1, thrown -> LOG.log(System.Logger.Level.WARNING, "Cannot give memory back", thrown));
+            "rowlock-trim", 1, thrown -> LOG.log(System.Logger.Level.WARNING, "Cannot trim the native heap", thrown));
 
     /** Guarded by this. */
     private boolean stopped;
@@ -62,7 +62,7 @@ final class NativeHeapStep implements Step {
             LOG.log(System.Logger.Level.DEBUG, "{0}", outcome);
             return true;
         } catch (JMException e) {
-            LOG.log(System.Logger.Level.DEBUG, "This JVM cannot give memory back: {0}", e);
+            LOG.log(System.Logger.Level.DEBUG, "This JVM cannot trim the native heap: {0}", e);
             return false;
         }
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Where the node is between its start and its end. Written by the start and the stop, read by any thread. */
+/** The node's lifecycle state. Startup and shutdown write it, and any thread may read it. */
 @Singleton
 public class NodeStatus {
 
@@ -17,15 +17,15 @@ public class NodeStatus {
     private volatile Duration stuckAfter = Duration.ofHours(1);
     private volatile boolean started;
 
-    /** The start has come to that step. */
+    /** Records the current startup step. */
     void onStep(Step step) {
-        notServingReason = "the node is starting, and has come to this: " + step.name();
+        notServingReason = "the node is starting; current step: " + step.name();
     }
 
     /**
-     * The start is over.
+     * Records that startup is complete.
      *
-     * @param hangMax for how long a thread that others wait for may hang
+     * @param hangMax how long a critical thread may hang
      */
     void onServing(Membership member, Duration hangMax) {
         membership = member;
@@ -34,33 +34,33 @@ public class NodeStatus {
         notServingReason = null;
     }
 
-    /** The stop has begun. */
+    /** Records that shutdown has begun. */
     void onStopping() {
         notServingReason = "the node is stopping";
     }
 
-    /** Whether the start is over, also after the stop has begun. */
+    /** Whether startup has completed. Stays true during shutdown. */
     public boolean hasStarted() {
         return started;
     }
 
-    /** Why no client is to be sent here, whatever else holds; null between the start and the stop. */
+    /** The reason why the node is not serving, during startup and shutdown; otherwise null. */
     public @Nullable String notServingReason() {
         return notServingReason;
     }
 
-    /** For how long a thread that others wait for may hang before only a restart helps. */
+    /** How long a critical thread may hang before the liveness check fails. */
     public Duration stuckAfter() {
         return stuckAfter;
     }
 
-    /** How the registration ended, until there is a new one; null while it holds. */
+    /** Why the registration ended, until the node registers again; null while it is valid. */
     public @Nullable LeaseRenewal fencedReason() {
         Membership current = membership;
-        return current != null && current.lease() instanceof LeaseState.Ended deposed ? deposed.reason() : null;
+        return current != null && current.lease() instanceof LeaseState.Ended fenced ? fenced.reason() : null;
     }
 
-    /** This node in its cluster; fails before it serves. */
+    /** The node's membership. Fails before startup is complete. */
     public Membership membership() {
         return Objects.requireNonNull(membership, "the node has not started");
     }
@@ -71,7 +71,7 @@ public class NodeStatus {
         return current == null ? null : current.describeExpiry();
     }
 
-    /** How the lease stands, in a word. */
+    /** The lease's state, in one word. */
     public String lease() {
         Membership current = membership;
         if (current == null) {

@@ -9,17 +9,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
 import org.jboss.logmanager.LogContext;
 
-/** The loggers of JBoss's log manager, which all logging of the node goes through. */
+/** {@link LogLevels} for the JBoss log manager, which handles all of the node's logging. */
 final class ProcessLogLevels implements LogLevels {
 
     private static final System.Logger LOG = System.getLogger(ProcessLogLevels.class.getName());
 
-    /** How the log manager calls the root. */
+    /** The log manager's name for the root logger. */
     private static final String ROOT_NAME = "";
 
     private final LogContext context = LogContext.getLogContext();
 
-    /** Those that were given a level: the log manager forgets loggers that nobody holds, and their levels with them. */
+    /** Holds the changed loggers. The log manager drops unreferenced loggers, and their levels with them. */
     private final Map<String, Logger> changed = new ConcurrentHashMap<>();
 
     @Override
@@ -66,7 +66,7 @@ final class ProcessLogLevels implements LogLevels {
         };
     }
 
-    /** Java has levels between Kafka's, and beyond them: what a logger lets through is what counts. */
+    /** Java has more levels than Kafka. Returns the finest Kafka level that the logger lets through. */
     private static Level nearest(Logger logger) {
         Level finest = Level.FATAL;
         for (Level level : Level.values()) {

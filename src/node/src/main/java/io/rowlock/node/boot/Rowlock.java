@@ -13,7 +13,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The process: begins the start, hands over to Quarkus, and turns whatever ends it into a sentence and an exit code. */
+/**
+ * The main class. Runs the first startup steps, hands over to Quarkus, and turns a failure into a message and an exit
+ * code.
+ */
 @QuarkusMain
 public final class Rowlock {
 
@@ -42,7 +45,7 @@ public final class Rowlock {
         Quarkus.run(application, Rowlock::ended, args);
     }
 
-    /** What was begun before Quarkus. */
+    /** The result of the steps before Quarkus. */
     static Launch launched() {
         return Objects.requireNonNull(launch, "the node was not started by its main method");
     }
@@ -61,15 +64,15 @@ public final class Rowlock {
         System.exit(exitCode);
     }
 
-    /** One sentence on stderr for what the operator can mend; everything for a defect. */
+    /** Prints one sentence to stderr for a problem that the operator can fix, and a stack trace for a bug. */
     private static int report(Throwable failure) {
         StartupException known = StartupErrors.explain(failure);
         if (known != null) {
-            LOG.log(System.Logger.Level.DEBUG, "Why the start failed", failure);
+            LOG.log(System.Logger.Level.DEBUG, "Cause of the failed start", failure);
             System.err.println(known.getMessage());
             return known.exitCode().code();
         }
-        System.err.println("Rowlock failed to start for a reason that it does not know:");
+        System.err.println("Rowlock failed to start with an unexpected error:");
         failure.printStackTrace(System.err);
         return ExitCode.UNEXPECTED.code();
     }

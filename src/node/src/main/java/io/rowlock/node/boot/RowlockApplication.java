@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.flywaydb.core.Flyway;
 
-/** The steps that need Quarkus, and the wait for the end. */
+/** Runs the startup steps that need Quarkus, then waits for shutdown. */
 @Singleton
 public class RowlockApplication implements QuarkusApplication {
 
@@ -89,7 +89,7 @@ public class RowlockApplication implements QuarkusApplication {
         return ApplicationLifecycleManager.getExitCode();
     }
 
-    /** SIGTERM comes here on a thread of its own, possibly in the middle of the start. */
+    /** Handles SIGTERM on a separate thread, possibly during startup. */
     static void stop(@Observes ShutdownEvent event) {
         Rowlock.stopNode();
     }
@@ -146,7 +146,7 @@ public class RowlockApplication implements QuarkusApplication {
         return steps;
     }
 
-    /** Says so, in the log and to the health checks. */
+    /** Logs that the node is ready, and updates the status for the health checks. */
     private final class ReadyStep implements Step {
 
         private final Membership membership;

@@ -13,8 +13,8 @@ import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 
 /**
- * Brings the schema up to date over connections of its own. A migration takes as long as there is data to go through, and Flyway
- * holds a lock in a transaction that is idle meanwhile: no limit of the node's other connections may end either.
+ * Migrates the schema over dedicated connections without timeouts. A migration's duration depends on the data, and
+ * Flyway holds a lock in an idle transaction meanwhile. The timeouts of the node's other connections would abort both.
  *
  * <p>Migrations are recorded in two history tables, so that older nodes can restart during a rolling upgrade. The first release
  * refuses to start if Flyway's default table lists a migration that it does not know. That table therefore ends with the first
@@ -29,7 +29,7 @@ final class SchemaMigration {
 
     private static final System.Logger LOG = System.getLogger(SchemaMigration.class.getName());
 
-    /** All who want a table queue behind a statement that waits to change it, the renewals of leases among them. */
+    /** A statement that waits to alter a table blocks all later users of it, including lease renewals. */
     private static final String LOCK_TIMEOUT = "1s";
 
     private static final String LAST_OF_FIRST_HISTORY = "16";
@@ -43,8 +43,8 @@ final class SchemaMigration {
     private final Callback announcement = new Announcement();
 
     /**
-     * @param limited tells how to reach the database
-     * @param flyway tells what to migrate
+     * @param limited provides the connection settings
+     * @param flyway provides the migrations
      */
     SchemaMigration(AgroalDataSource limited, Flyway flyway, Precondition precondition) {
         this.limited = limited;
@@ -53,9 +53,9 @@ final class SchemaMigration {
     }
 
     /**
-     * Waits for other nodes that migrate, and then does what is left to do.
+     * Waits for concurrent migrations of other nodes, then applies the remaining ones.
      *
-     * @throws FlywayException if a migration failed; it left nothing behind, and {@link #isLockTimeout} tells whether to try again
+     * @throws FlywayException if a migration failed and was rolled back. {@link #isLockTimeout} tells whether to retry
      */
     void run() throws SQLException {
         try (Connection connection = limited.getConnection()) {
@@ -81,7 +81,7 @@ final class SchemaMigration {
                 .callbacks(announcement);
     }
 
-    /** Whether the migration failed only because others used a table for too long. */
+    /** Whether the migration failed only because of a lock timeout. */
     static boolean isLockTimeout(FlywayException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql && LOCK_NOT_AVAILABLE.equals(sql.getSQLState())) {
@@ -91,7 +91,7 @@ final class SchemaMigration {
         return false;
     }
 
-    /** Says once that the schema changes, so that nobody takes a long migration for a node that hangs. */
+    /** Logs the start of a migration once, so that a long one is not mistaken for a hang. */
     private static final class Announcement implements Callback {
 
         private boolean made;
@@ -111,7 +111,7 @@ final class SchemaMigration {
             made = true;
             LOG.log(
                     System.Logger.Level.INFO,
-                    "The schema in PostgreSQL is brought up to date, beginning with version {0}: this may take a while",
+                    "Migrating the PostgreSQL schema, starting with version {0}: this may take a while",
                     context.getMigrationInfo().getVersion());
         }
 

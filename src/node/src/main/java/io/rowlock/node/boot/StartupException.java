@@ -2,7 +2,7 @@ package io.rowlock.node.boot;
 
 import org.jspecify.annotations.Nullable;
 
-/** The node cannot start; the message tells the operator in one sentence what is wrong and what to do. */
+/** Thrown if the node cannot start. The message is one sentence that says what is wrong and what to do. */
 public final class StartupException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

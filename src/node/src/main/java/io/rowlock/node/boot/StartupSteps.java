@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the steps of the start forwards, and those that were done backwards at the stop. The two may be called by
- * different threads: a stop asks the step under way to give up, waits for it, and keeps the next one from beginning.
+ * Runs the startup steps in order, and undoes the completed ones in reverse at shutdown. These may run on different
+ * threads. A stop cancels the current step, waits for it, and prevents the next one.
  */
 public final class StartupSteps {
 
@@ -23,9 +23,9 @@ public final class StartupSteps {
         this.clock = clock;
     }
 
-    /** Does one more step. Returns false, without having done it, once the stop has begun. */
+    /** Runs one step. Returns false without running it if the stop has begun. */
     public synchronized boolean start(Step step) throws Exception {
-        // Before the look at the stop, which looks the other way round: one of the two sees the other.
+        // Write before reading the flag. The stop does the reverse, so at least one side sees the other's write.
         underWay = step;
         if (stopping) {
             return false;
@@ -37,7 +37,7 @@ public final class StartupSteps {
         return true;
     }
 
-    /** Undoes everything that was done, in reverse; a step that fails to stop hinders no other. */
+    /** Undoes all completed steps in reverse. A step that fails to stop does not affect the others. */
     public void stop() {
         stopping = true;
         Step waiting = underWay;
@@ -58,7 +58,7 @@ public final class StartupSteps {
                 Thread.currentThread().interrupt();
                 LOG.log(System.Logger.Level.ERROR, "Stopping was interrupted: " + step.name(), e);
             } catch (Exception e) {
-                LOG.log(System.Logger.Level.ERROR, "Could not stop properly: " + step.name(), e);
+                LOG.log(System.Logger.Level.ERROR, "Failed to stop: " + step.name(), e);
             }
         }
     }

@@ -5,10 +5,7 @@ import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
-/**
- * How long a start waits for others: for so long at most, telling of it now and then, and no longer once it is given up. One thread
- * waits; any may give up.
- */
+/** A startup wait with a time limit and periodic log lines. One thread waits, and any thread may cancel it. */
 final class StartupWait {
 
     private static final System.Logger LOG = System.getLogger(StartupWait.class.getName());
@@ -28,7 +25,7 @@ final class StartupWait {
         this.limit = limit;
     }
 
-    /** Waits anew, with all the time there is. */
+    /** Restarts the time limit. */
     void begin() {
         begunAt = clock.monotonicNanos();
         nextLogAt = begunAt;
@@ -38,7 +35,7 @@ final class StartupWait {
         return clock.monotonicNanos() - begunAt >= limit.toNanos();
     }
 
-    /** Logs what is waited for, at once and then each half minute. */
+    /** Logs the reason for the wait, immediately and then every 30 s. */
     void logProgress(String what) {
         long now = clock.monotonicNanos();
         if (now - nextLogAt >= 0) {
@@ -50,7 +47,7 @@ final class StartupWait {
         }
     }
 
-    /** Returns after that time, or as soon as it is given up: then false. */
+    /** Sleeps for the given time. Returns false as soon as the wait is cancelled. */
     boolean pause(Duration time) throws InterruptedException {
         Scheduler.Timer timer = scheduler.schedule(time, wake::release);
         wake.acquire();
@@ -58,7 +55,7 @@ final class StartupWait {
         return !givenUp;
     }
 
-    /** Ends the wait under way and all later ones. */
+    /** Cancels the current wait and all later ones. */
     void giveUp() {
         givenUp = true;
         wake.release();

@@ -1,17 +1,20 @@
 package io.rowlock.node.boot;
 
-/** One step of the start, and what undoes it at the stop. Both block until they are done. */
+/** One startup step and its undo action for shutdown. Both block until they are done. */
 public interface Step {
 
-    /** As the log names it. */
+    /** The step's name in the log. */
     String name();
 
-    /** Throws {@link StartupException} for what the operator can mend; having thrown, it left nothing to undo. */
+    /**
+     * Runs the step. Throws {@link StartupException} for a problem that the operator can fix. A failed step leaves
+     * nothing to undo.
+     */
     void start() throws Exception;
 
     /**
-     * The node is to stop while {@link #start} is under way: one that waits for others may return at once, as if it were done.
-     * Called by another thread.
+     * Called on another thread if the node stops during {@link #start}. A step that is waiting may then return
+     * immediately, as if it had completed.
      */
     default void giveUp() {}
 

@@ -1,6 +1,6 @@
 /**
- * How the node starts and stops: one list of steps, walked forwards and backwards, and one sentence and exit code for
- * whatever keeps it from starting.
+ * Startup and shutdown of a node: a list of steps, run forwards and backwards, and a message and exit code for each
+ * startup failure.
  */
 @NullMarked
 package io.rowlock.node.boot;

@@ -50,7 +50,7 @@ final class BrokerValues {
             if (alone && settings.defaultReplicationFactor() > 1) {
                 warnings.accept(
                         KnownKeys.BROKER + "default.replication.factor is " + settings.defaultReplicationFactor()
-                                + ", but a node with the embedded PostgreSQL is alone, so topics cannot be created with that default:"
+                                + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
                                 + " write 1, or set quarkus.datasource.jdbc.url to form a cluster");
             }
             warnAboutBatchSize(settings, warnings);

@@ -3,12 +3,12 @@ package io.rowlock.node.config;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What may be told of the URL of a database: people write passwords into them. */
+/** Removes credentials from a JDBC URL, so that it can be logged. */
 public final class DatabaseUrl {
 
     private static final Pattern SCHEME = Pattern.compile("([a-z]+:)+//");
 
-    /** An unencoded question mark of a password begins none. */
+    /** An unencoded question mark in a password does not start the parameters. */
     private static final Pattern PARAMETERS = Pattern.compile("\\?[A-Za-z]+[=&].*", Pattern.DOTALL);
 
     private DatabaseUrl() {}
@@ -25,8 +25,8 @@ public final class DatabaseUrl {
     }
 
     /**
-     * Whether PostgreSQL's driver reads it as it is meant. It knows no user before the host: it takes the password for a part of the
-     * address, and complains of it in the log.
+     * Whether PostgreSQL's driver can parse the URL. The driver does not support credentials before the host, and would
+     * log the password as part of the address.
      */
     static boolean isForPostgres(String url) {
         return url.startsWith("jdbc:postgresql:") && withoutParameters(url).indexOf('@') < 0;

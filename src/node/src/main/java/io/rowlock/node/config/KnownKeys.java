@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Every key below {@code rowlock.} that means something, and what to say of the others. */
+/** The valid keys below {@code rowlock.}, and the error messages for unknown ones. */
 final class KnownKeys {
 
     static final String ROOT = "rowlock.";
@@ -37,7 +37,7 @@ final class KnownKeys {
                 || (key.startsWith(BROKER) && BrokerConfigs.find(key.substring(BROKER.length())) != null);
     }
 
-    /** What is wrong with a key that is not known, with the nearest one that is: one sentence. */
+    /** Returns the error message for an unknown key, with the nearest known key. */
     static String unknownKeyMessage(String key, String source) {
         if (key.startsWith(BROKER)) {
             return ValueParser.visible(key + ": " + unknownBrokerKeyMessage(key.substring(BROKER.length()))) + " ("
@@ -99,8 +99,8 @@ final class KnownKeys {
     }
 
     /**
-     * The known key that an environment variable sets, or null. Any run of other characters than letters and digits is an
-     * underscore there, so the key is found by comparing, not by translating back.
+     * Returns the known key that an environment variable sets, or null. Variable names replace all punctuation with
+     * underscores, so this compares names instead of translating back.
      */
     static @Nullable String ofVariable(String variable) {
         for (String key : candidateKeys("")) {

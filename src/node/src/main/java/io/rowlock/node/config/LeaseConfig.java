@@ -3,7 +3,7 @@ package io.rowlock.node.config;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** How long the node is believed to be alive after it last said so. */
+/** The lease settings: how long a node counts as alive after its last renewal. */
 @ConfigMapping(prefix = "rowlock.lease")
 public interface LeaseConfig {
 

@@ -3,15 +3,15 @@ package io.rowlock.node.config;
 import io.rowlock.broker.cluster.image.Endpoint;
 
 /**
- * A listener, checked.
+ * The validated settings of a listener.
  *
  * @param host address to bind
  * @param port to bind, 1 to 65535
- * @param advertised what others are told
+ * @param advertised the endpoint that clients and peers connect to
  */
 public record ListenerSettings(String name, String host, int port, Endpoint advertised) {
 
-    /** The one that nodes talk to each other on. */
+    /** The name of the inter-node listener. */
     public static final String PEER = "peer";
 
     public boolean isForPeers() {

@@ -58,7 +58,7 @@ final class Listeners {
         String prefix = KnownKeys.LISTENERS + name + ".";
         if (!NAME.matcher(name).matches()) {
             throw new InvalidConfigException(
-                    "'" + name + "' cannot name a listener: write a lower-case letter, and then"
+                    "'" + name + "' is not a valid listener name: write a lower-case letter, and then"
                             + " up to 62 lower-case letters, digits and hyphens.");
         }
         String portText = config.port().orElse(DEFAULT_PORTS.containsKey(name) ? "" + DEFAULT_PORTS.get(name) : "");
@@ -66,7 +66,7 @@ final class Listeners {
         String host = Hosts.checked(prefix + "host", config.host());
         String protocol = config.protocol().strip();
         if (!protocol.equals("PLAINTEXT")) {
-            throw ValueParser.invalid(prefix + "protocol", protocol, "PLAINTEXT, which is all that is served so far");
+            throw ValueParser.invalid(prefix + "protocol", protocol, "PLAINTEXT, the only supported protocol");
         }
         String advertisedKey = prefix + "advertised-host";
         String advertisedHost = config.advertisedHost()
@@ -87,8 +87,8 @@ final class Listeners {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            throw new InvalidConfigException("This machine does not know its own name (" + e.getMessage()
-                    + "): write what clients connect to into " + advertisedKey + ".");
+            throw new InvalidConfigException("This machine's host name cannot be resolved (" + e.getMessage()
+                    + "): write the host that clients connect to in " + advertisedKey + ".");
         }
     }
 }

@@ -6,7 +6,7 @@ import io.smallrye.config.WithParentName;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where the node listens. */
+/** The listener settings. */
 @ConfigMapping(prefix = "rowlock.listeners")
 public interface ListenersConfig {
 
@@ -17,13 +17,16 @@ public interface ListenersConfig {
     /** One listener. */
     interface Listener {
 
-        /** Address to bind; 127.0.0.1 where nothing is said. */
+        /** The address to bind. */
         @WithDefault("127.0.0.1")
         String host();
 
         Optional<String> port();
 
-        /** What others are told to connect to; the host, or this machine's name where that is every address. */
+        /**
+         * The host that clients and peers connect to. Defaults to the bound host, or to the machine's name for a
+         * wildcard address.
+         */
         Optional<String> advertisedHost();
 
         Optional<String> advertisedPort();

@@ -4,7 +4,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.util.Optional;
 
-/** How records are kept. */
+/** The log storage settings. */
 @ConfigMapping(prefix = "rowlock.log")
 public interface LogConfig {
 
@@ -12,10 +12,10 @@ public interface LogConfig {
     @WithDefault("fsync")
     String durability();
 
-    /** How many files of segments may be open at once; without it, what the limit of the process leaves room for. */
+    /** The maximum number of open segment files. The default depends on the process's limit. */
     Optional<String> openFiles();
 
-    /** What records leave free of the data directory's disk, in bytes or with K, M, G or T. */
+    /** The free space to reserve on the data directory's disk, in bytes or with K, M, G or T. */
     @WithDefault("1G")
     String diskReserve();
 }

@@ -4,15 +4,18 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.util.Optional;
 
-/** Who the node is. Values are texts here: {@link NodeSettings} reads them and says what to write where it cannot. */
+/**
+ * The node's identity and data directory. Values are strings, so that {@link NodeSettings} can give its own error
+ * messages.
+ */
 @ConfigMapping(prefix = "rowlock")
 public interface NodeConfig {
 
-    /** The node's id in the cluster: 0 or more, and no other node's. */
+    /** The node's id: 0 or more, and unique in the cluster. */
     @WithDefault("1")
     String nodeId();
 
-    /** The directory that holds everything the node keeps. */
+    /** The directory for all of the node's data. */
     @WithDefault("data")
     String dataDir();
 

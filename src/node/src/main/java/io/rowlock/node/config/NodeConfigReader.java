@@ -29,7 +29,7 @@ public final class NodeConfigReader {
 
     private static final RealDisk DISK = new RealDisk();
 
-    /** What was read. */
+    /** The validated settings, and warnings to log. */
     public record Result(NodeSettings settings, List<String> warnings) {}
 
     private NodeConfigReader() {}
@@ -134,7 +134,7 @@ public final class NodeConfigReader {
                 .withMapping(LeaseConfig.class)
                 .withMapping(LogConfig.class)
                 .withMapping(HealthConfig.class)
-                // Unknown keys are found below, in words that name the known one.
+                // SettingNames reports unknown keys, and suggests the nearest known one.
                 .withValidateUnknown(false)
                 .build();
     }

@@ -3,46 +3,55 @@ package io.rowlock.node.config;
 import java.util.List;
 
 /**
- * A setting of the node's own, as {@code docs/reference/configuration.md} lists it. Kafka's settings, below {@code rowlock.broker.}, are the
- * broker's.
+ * One of the node's own settings, as listed in {@code docs/reference/configuration.md}. The broker module defines
+ * Kafka's settings, below {@code rowlock.broker.}.
  *
  * @param name with {@code <name>} where an operator chooses it
- * @param defaultValue as it would be written; empty where there is none, or where {@code meaning} says how it is found
+ * @param defaultValue as it would be written; empty if there is none, or if the description explains it
  * @param description in a sentence or two
  */
 public record NodeKey(String name, String defaultValue, String description) {
 
-    /** All of them, in the order in which they are read best. */
+    /** All settings, in the order of the documentation. */
     public static final List<NodeKey> ALL = List.of(
-            new NodeKey("rowlock.node-id", "1", "Who the node is in its cluster: 0 or more, and no other node's."),
+            new NodeKey("rowlock.node-id", "1", "The node's id: 0 or more, and unique in the cluster."),
             new NodeKey(
                     "rowlock.data-dir",
                     "data",
-                    "The directory that holds everything the node keeps; relative to the working directory."),
+                    "The directory for all of the node's data. A relative path starts at the working directory."),
             new NodeKey(
                     "rowlock.rack",
                     "",
-                    "What fails together with this node, such as a zone. Replicas are spread over racks, and consumers may"
-                            + " read in theirs."),
+                    "The node's failure domain, such as an availability zone. Replicas are spread"
+                            + " over racks, and consumers can fetch from their own rack."),
             new NodeKey(
                     "rowlock.listeners.<name>.host",
                     "127.0.0.1",
-                    "The address to listen on; 0.0.0.0 is every one. client is for clients and peer for other nodes; any"
-                            + " other name makes one more for clients, who are told the other nodes' addresses of that"
-                            + " name."),
-            new NodeKey("rowlock.listeners.<name>.port", "", "The port: 9092 of client and 9093 of peer by default."),
+                    "The address to bind; 0.0.0.0 means all interfaces. The listener peer is for"
+                            + " other nodes. The listener client and all others are for clients, which"
+                            + " receive each node's address for the same listener name."),
+            new NodeKey(
+                    "rowlock.listeners.<name>.port",
+                    "",
+                    "The port to bind. The default is 9092 for client and 9093 for peer."),
             new NodeKey(
                     "rowlock.listeners.<name>.advertised-host",
                     "",
-                    "What others are told to connect to: by default the host, or the machine's name where that is every"
-                            + " address."),
+                    "The host that clients and other nodes connect to. The default is the bound"
+                            + " host, or the machine's name if all interfaces are bound."),
             new NodeKey(
-                    "rowlock.listeners.<name>.advertised-port", "", "The port that goes with it; by default the port."),
-            new NodeKey("rowlock.listeners.<name>.protocol", "PLAINTEXT", "Nothing else is served so far."),
+                    "rowlock.listeners.<name>.advertised-port",
+                    "",
+                    "The port that clients and other nodes connect to. The default is the bound port."),
+            new NodeKey(
+                    "rowlock.listeners.<name>.protocol",
+                    "PLAINTEXT",
+                    "The security protocol. Only PLAINTEXT is supported."),
             new NodeKey(
                     "rowlock.lease.ttl",
                     "6s",
-                    "How long the node may be silent before others take its place, from 2s to 5m."),
+                    "How long the node's lease lasts without a renewal, from 2s to"
+                            + " 5m. After that, other nodes fence the node."),
             new NodeKey(
                     "rowlock.feature-upgrade",
                     "auto",
@@ -51,34 +60,35 @@ public record NodeKey(String name, String defaultValue, String description) {
             new NodeKey(
                     "rowlock.health.stuck-after",
                     "60s",
-                    "How long a thread that others wait for may hang before the node says that only a restart helps, from 1s to"
-                            + " 1h."),
+                    "How long an event loop, an owner thread or the scheduler may hang"
+                            + " before the liveness check fails, from 1s to 1h."),
             new NodeKey(
                     "rowlock.log.durability",
                     "fsync",
-                    "What an acknowledgement promises: fsync, synced to disk; replicated, in the memory of the in-sync"
-                            + " replicas' machines; async, in that of the leader's."),
+                    "Where an acknowledged record is: synced to disk (fsync), in the page cache of every"
+                            + " in-sync replica (replicated), or in the leader's page cache (async)."),
             new NodeKey(
                     "rowlock.log.disk-reserve",
                     "1G",
-                    "What records leave free of the data directory's disk, in bytes or with K, M, G or T."),
+                    "The free space to reserve on the data directory's disk, in bytes or with K,"
+                            + " M, G or T. Below it, the node rejects produce requests."),
             new NodeKey(
                     "rowlock.log.open-files",
                     "",
-                    "How many files of partitions may be open at once: by default half of what the process may open, and"
-                            + " 10,000 at most."),
+                    "The maximum number of open segment files. The default is half of"
+                            + " the process's open-file limit, up to 10,000."),
             new NodeKey(
                     "quarkus.datasource.jdbc.url",
                     "",
-                    "The PostgreSQL that the cluster shares, such as jdbc:postgresql://host:5432/rowlock. Without it the"
-                            + " node runs one of its own below the data directory, and is alone."),
-            new NodeKey("quarkus.datasource.username", "", "Who enters that PostgreSQL."),
-            new NodeKey("quarkus.datasource.password", "", "With which password."),
+                    "The cluster's PostgreSQL database, such as jdbc:postgresql://host:5432/rowlock. If unset, the"
+                            + " node runs an embedded PostgreSQL in its data directory, as a single-node cluster."),
+            new NodeKey("quarkus.datasource.username", "", "The PostgreSQL user."),
+            new NodeKey("quarkus.datasource.password", "", "The PostgreSQL user's password."),
             new NodeKey(
                     "rowlock.database.start-timeout",
                     "10s",
-                    "How long a node that starts waits for a PostgreSQL that is not its own before it ends with exit"
-                            + " code 4, from 1s to 1h."),
-            new NodeKey("quarkus.http.port", "8080", "Where health checks and metrics are served."),
-            new NodeKey("quarkus.http.host", "0.0.0.0", "The address of that port."));
+                    "How long a starting node waits for an external PostgreSQL"
+                            + " before it exits with code 4, from 1s to 1h."),
+            new NodeKey("quarkus.http.port", "8080", "The HTTP port for health checks and metrics."),
+            new NodeKey("quarkus.http.host", "0.0.0.0", "The address that the HTTP server binds."));
 }

@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the operator decides, checked.
+ * The validated settings of a node.
  *
  * @param nodeId 0 or more
  * @param dataDir as written, relative to the working directory
  * @param listeners in order of their names
  * @param leaseTtl 2 seconds to 5 minutes
- * @param stuckAfter for how long a thread that others wait for may hang, 1 second to 1 hour
+ * @param stuckAfter how long a critical thread may hang, 1 second to 1 hour
  * @param openFiles how many files of segments may be open at once, 16 or more
- * @param diskReserveBytes what records leave free of the data directory's disk
+ * @param diskReserveBytes the disk space that records must leave free
  * @param broker Kafka's settings
- * @param databaseUrl null where the node runs a PostgreSQL of its own
+ * @param databaseUrl null for the embedded PostgreSQL
  * @param databaseStartTimeout how long a start waits for PostgreSQL, 1 second to 1 hour
  */
 public record NodeSettings(
@@ -52,7 +52,7 @@ public record NodeSettings(
         listeners = List.copyOf(listeners);
     }
 
-    /** Those for other nodes, or those for clients. */
+    /** Returns the peer listeners or the client listeners. */
     public List<ListenerSettings> listeners(boolean forPeers) {
         return listeners.stream().filter(one -> one.isForPeers() == forPeers).toList();
     }
@@ -84,8 +84,8 @@ public record NodeSettings(
             throw ValueParser.invalid(
                     "quarkus.datasource.jdbc.url",
                     DatabaseUrl.withoutSecrets(databaseUrl),
-                    "a URL such as jdbc:postgresql://host:5432/rowlock, and who enters it into quarkus.datasource.username"
-                            + " and quarkus.datasource.password, or nothing for a PostgreSQL of the node's own");
+                    "a URL such as jdbc:postgresql://host:5432/rowlock, with the credentials in quarkus.datasource.username and"
+                            + " quarkus.datasource.password, or leave it empty for the embedded PostgreSQL");
         }
         return new NodeSettings(
                 ValueParser.wholeNumber("rowlock.node-id", node.nodeId(), 0, Integer.MAX_VALUE),
@@ -119,8 +119,8 @@ public record NodeSettings(
     }
 
     /**
-     * Half of what the process may open: the other half is for connections, and for the other files of a partition, which are
-     * open for moments only. No more than so many, since a file that is not used closes soon anyway.
+     * Half of the process's limit. The other half is for connections, and for partition files that are open only
+     * briefly. The cap is enough because unused files are closed soon.
      */
     static int openFilesWithin(long processLimit) {
         return (int) Math.max(FEWEST_OPEN_FILES, Math.min(OPEN_FILES_ENOUGH, processLimit / 2));

@@ -103,7 +103,7 @@ final class SettingNames {
         if (advice != null) {
             warnings.accept(subject + " is ignored: " + advice);
         } else if (rowlocks || name.startsWith("KAFKA_CFG_")) {
-            warnings.accept(subject + " means nothing to Rowlock and is left alone"
+            warnings.accept(subject + " is ignored: it is not a Rowlock setting"
                     + (injected ? "" : KnownKeys.variableHint(variable)));
         }
     }

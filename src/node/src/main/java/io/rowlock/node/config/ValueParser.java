@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads values, and says what to write where it cannot. */
+/** Parses setting values. Its errors say what to write instead. */
 final class ValueParser {
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
@@ -24,7 +24,7 @@ final class ValueParser {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the same answer as a number out of range.
+            // Falls through to the same error as a number out of range.
         }
         throw invalid(key, value, "a whole number from " + min + " to " + max);
     }

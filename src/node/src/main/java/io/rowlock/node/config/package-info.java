@@ -1,4 +1,4 @@
-/** What the operator wrote, checked before anything starts: one mapping per concern, and one answer to what is wrong. */
+/** Reads and validates the node's settings before anything starts. */
 @NullMarked
 package io.rowlock.node.config;
 

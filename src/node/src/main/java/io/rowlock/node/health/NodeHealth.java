@@ -19,13 +19,13 @@ import org.eclipse.microprofile.health.Startup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's checks, each of which says in words what is wrong. A node is alive unless a restart would help. It is ready when
- * clients get what they ask for here, and when another node may be stopped without harm.
+ * The node's health checks, each of which reports why it fails. A node is live unless a restart would help. It is ready
+ * when it serves clients and another node can safely be stopped.
  */
 @Singleton
 public class NodeHealth {
 
-    /** Longer than the listener may take to answer. */
+    /** Longer than the timeout of the listener probe. */
     private static final long ANSWER_SECONDS_MAX = 5;
 
     private final NodeStatus status;
@@ -36,23 +36,23 @@ public class NodeHealth {
         this.engine = engine;
     }
 
-    private static HealthCheckResponse response(String name, @Nullable String wrong) {
-        return describe(name, wrong).build();
+    private static HealthCheckResponse response(String name, @Nullable String problem) {
+        return describe(name, problem).build();
     }
 
-    private static HealthCheckResponseBuilder describe(String name, @Nullable String wrong) {
-        HealthCheckResponseBuilder response = HealthCheckResponse.named(name).status(wrong == null);
-        return wrong == null ? response : response.withData("why", wrong);
+    private static HealthCheckResponseBuilder describe(String name, @Nullable String problem) {
+        HealthCheckResponseBuilder response = HealthCheckResponse.named(name).status(problem == null);
+        return problem == null ? response : response.withData("why", problem);
     }
 
-    /** What the engine says is wrong, unless the node does not serve for another reason. */
-    private @Nullable String wrong(Function<BrokerHealth, @Nullable String> question) {
-        String absence = status.notServingReason();
+    /** Runs a broker check, unless the node is starting or stopping. */
+    private @Nullable String problem(Function<BrokerHealth, @Nullable String> check) {
+        String notServing = status.notServingReason();
         BrokerHealth health = engine.health();
-        if (absence != null || health == null) {
-            return absence == null ? "the node does not serve" : absence;
+        if (notServing != null || health == null) {
+            return notServing == null ? "the node is not serving clients" : notServing;
         }
-        return question.apply(health);
+        return check.apply(health);
     }
 
     @Produces
@@ -61,7 +61,7 @@ public class NodeHealth {
         return () -> response("start", status.hasStarted() ? null : status.notServingReason());
     }
 
-    /** Where the id is another's, this process ends by itself, if it still can. */
+    /** If another process has the node id, this one exits by itself, unless it hangs. */
     @Produces
     @Liveness
     HealthCheck identity() {
@@ -84,14 +84,14 @@ public class NodeHealth {
     @Produces
     @Readiness
     HealthCheck listeners() {
-        return () -> response("listeners", wrong(NodeHealth::unanswered));
+        return () -> response("listeners", problem(NodeHealth::probeListeners));
     }
 
-    private static @Nullable String unanswered(BrokerHealth health) {
+    private static @Nullable String probeListeners(BrokerHealth health) {
         try {
             return health.unresponsiveListener().toCompletableFuture().get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            return "an event loop hangs, and with it the connections that it has";
+            return "an event loop hangs, which blocks its connections";
         } catch (ExecutionException e) {
             return "the node cannot connect to itself: " + e.getCause();
         } catch (InterruptedException e) {
@@ -103,18 +103,18 @@ public class NodeHealth {
     @Produces
     @Readiness
     HealthCheck replicas() {
-        return () -> response("replicas", wrong(BrokerHealth::laggingReplicas));
+        return () -> response("replicas", problem(BrokerHealth::laggingReplicas));
     }
 
-    /** A lease that lapsed because PostgreSQL is away for all does not count: the node goes on serving, as do the others. */
+    /** A lease that lapsed in a cluster-wide PostgreSQL outage does not count, because all nodes continue to serve. */
     @Produces
     @Readiness
     HealthCheck lease() {
         return () -> {
-            String wrong = status.fencedReason() == null
-                    ? wrong(BrokerHealth::isolation)
-                    : "the other nodes took this one for dead; it registers anew by itself";
-            HealthCheckResponseBuilder response = describe("lease", wrong).withData("lease", status.lease());
+            String problem = status.fencedReason() == null
+                    ? problem(BrokerHealth::isolation)
+                    : "the other nodes have fenced this node; it registers again automatically";
+            HealthCheckResponseBuilder response = describe("lease", problem).withData("lease", status.lease());
             String lapse = status.lapse();
             return (lapse == null ? response : response.withData("warning", lapse)).build();
         };

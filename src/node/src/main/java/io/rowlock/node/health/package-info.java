@@ -1,4 +1,4 @@
-/** What {@code /q/health} tells. */
+/** The health checks under {@code /q/health}. */
 @NullMarked
 package io.rowlock.node.health;
 

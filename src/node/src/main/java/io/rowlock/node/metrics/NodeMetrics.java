@@ -5,26 +5,23 @@ import io.rowlock.broker.metrics.Metric;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Every figure of a node: those of its broker, and what it knows itself. */
+/** The definitions of all metrics of a node: its own and the broker's. */
 public final class NodeMetrics {
 
-    public static final Metric INFO =
-            Metric.gauge("rowlock_node_info", "Always 1; its labels say who this is", "node", "cluster");
+    public static final Metric INFO = Metric.gauge(
+            "rowlock_node_info", "Always 1; the labels identify the node and its cluster", "node", "cluster");
     public static final Metric SQL_TIMES = Metric.histogram(
             "rowlock_sql_seconds",
-            "Transactions with PostgreSQL, with the wait for a connection and repetitions; by the threads that run them",
+            "Duration of PostgreSQL transactions by thread pool, including retries and the wait for a connection",
             "threads");
     public static final Metric SQL_ERRORS =
-            Metric.counter("rowlock_sql_errors_total", "Transactions with PostgreSQL that failed", "threads");
+            Metric.counter("rowlock_sql_errors_total", "Failed PostgreSQL transactions by thread pool", "threads");
     public static final Metric SQL_CONNECTIONS = Metric.gauge(
-            "rowlock_sql_connections",
-            "Connections to PostgreSQL that are used (active) or kept (idle)",
-            "pool",
-            "state");
+            "rowlock_sql_connections", "Active and idle PostgreSQL connections by connection pool", "pool", "state");
     public static final Metric GROUP_LAG = Metric.gauge(
             "rowlock_group_lag_records",
-            "Records between the committed offsets of a group and the ends of a topic's partitions, for groups that this node"
-                    + " coordinates: the 200 largest; as old as the scrape before",
+            "Consumer lag in records by group and topic, for groups that this node"
+                    + " coordinates. Only the 200 largest values, as of the previous scrape",
             "group",
             "topic");
 

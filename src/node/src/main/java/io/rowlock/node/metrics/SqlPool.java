@@ -4,7 +4,7 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSourceMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 
-/** What a pool of connections to PostgreSQL tells. */
+/** Reports the metrics of a PostgreSQL connection pool. */
 public final class SqlPool {
 
     private SqlPool() {}

@@ -1,4 +1,4 @@
-/** The figures that a node tells of beside those of its broker. */
+/** The metrics that a node exports in addition to the broker's. */
 @NullMarked
 package io.rowlock.node.metrics;
 

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A short-lived program, run to its end. */
+/** Runs a short-lived program to completion. */
 final class Command {
 
     /** @param output what it wrote to both streams */
@@ -57,7 +57,7 @@ final class Command {
             }
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                return new Result(-1, "no end after " + limit.toSeconds() + " s; " + output);
+                return new Result(-1, "did not exit within " + limit.toSeconds() + " s; " + output);
             }
             return new Result(process.exitValue(), output.strip());
         } catch (IOException e) {

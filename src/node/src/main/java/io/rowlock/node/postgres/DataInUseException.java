@@ -1,8 +1,8 @@
 package io.rowlock.node.postgres;
 
 /**
- * Processes of an earlier server still use the data. They end by themselves, but one that hangs in a sync notices only
- * after it that its server is gone.
+ * Thrown if processes of an earlier server still use the data. They exit by themselves, but one that is blocked in a
+ * sync notices the server's death only afterwards.
  */
 final class DataInUseException extends EmbeddedPostgresException {
 

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's own PostgreSQL: started in the background or, where a killed node left one running, taken over as it is;
- * started again when it dies; stopped with {@link #close}. The caller holds the lock of the data directory.
+ * A node's embedded PostgreSQL. Starts the server in the background, or adopts one that a killed node left running.
+ * Restarts it if it dies, and stops it in {@link #close}. The caller must hold the data directory's lock.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
 
@@ -67,7 +67,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return PostgresHome.isInitializedIn(dataDirectory);
     }
 
-    /** Where it listens; stays the same until {@link #close}. */
+    /** The server's URL, which does not change until {@link #close}. */
     public String jdbcUrl() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
     }
@@ -97,7 +97,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         } catch (TimeoutException e) {
             throw new EmbeddedPostgresException(
                     "The embedded PostgreSQL was not ready after " + limit.toSeconds() + " s: it may be recovering,"
-                            + " so look into " + home.log() + " and start the node again.",
+                            + " so check " + home.log() + " and start the node again.",
                     e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof EmbeddedPostgresException refused) {
@@ -138,7 +138,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
-    /** The keeper's life: start, wait for the end, and begin again unless the end was wanted. */
+    /** The supervisor's loop: starts the server, waits for its exit, and restarts it unless it was closed. */
     private void supervise() {
         try {
             Postmaster current = startedOrAdopted();
@@ -183,7 +183,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return started(failure -> true);
     }
 
-    /** Starts the server, and tries again for as long as it fails in a way that {@code mayPass}. */
+    /** Starts the server, and retries while {@code mayPass} accepts the failure. */
     private Postmaster started(Predicate<Exception> mayPass) throws IOException, InterruptedException {
         Duration pause = FIRST_PAUSE;
         while (true) {

@@ -15,6 +15,6 @@ public class EmbeddedPostgresException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Ends every message that another PostgreSQL would help. */
+    /** The end of each message about a problem that an external PostgreSQL would avoid. */
     static final String CONFIGURE_ANOTHER = "or set quarkus.datasource.jdbc.url to a PostgreSQL of your own";
 }

@@ -9,11 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The user that PostgreSQL's programs run as. They refuse to run as root, so a node of root's runs them either in a user
- * namespace where root is called {@code nobody}, with all files root's own, or as the real {@code nobody}, who then must
- * be able to reach the data directory. An existing database goes on with the user that owns it. Both ways need Linux.
+ * The user that PostgreSQL's programs run as, since they refuse to run as root. A root node has two options, both only
+ * on Linux. It can use a user namespace that maps root to {@code nobody}, so that root owns all files. Or it can use
+ * the real {@code nobody}, who must be able to reach the data directory. An existing database stays with the user that
+ * owns it.
  *
- * @param prefix what stands before a program's own command line
+ * @param prefix the words before a program's command line
  * @param ownerId the user who must own the files, or -1 if the node is not root
  */
 record PostgresUser(List<String> prefix, int ownerId) {
@@ -38,7 +39,7 @@ record PostgresUser(List<String> prefix, int ownerId) {
         if (owner == 0 && renamed.enters(home)) {
             return renamed;
         }
-        // Everything stays the node's own but data and log: the other user has only to pass through.
+        // The other user owns only the data and the log, and just needs to traverse this directory.
         FileTree.setMode(home, "rwx--x--x");
         PostgresUser other = as(owner == 0 ? NOBODY : owner);
         if (other.enters(home)) {

@@ -116,7 +116,7 @@ final class Postmaster {
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new EmbeddedPostgresException("The embedded PostgreSQL was not ready after " + limit.toSeconds()
-                        + " s: it may be recovering, so look into " + home.log() + " and start the node again.");
+                        + " s: it may be recovering, so check " + home.log() + " and start the node again.");
             }
             Thread.sleep(POLL.toMillis());
         }
@@ -142,7 +142,9 @@ final class Postmaster {
         stop();
     }
 
-    /** Ends the server: sessions are cut, everything is written. Harder, and recovered at the next start, after 30 s. */
+    /**
+     * Stops the server with a fast shutdown. After 30 s it forces an immediate one, and the next start runs recovery.
+     */
     void stop() throws InterruptedException {
         if (signal("INT") && endsWithin(Duration.ofSeconds(30))) {
             return;

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a running PostgreSQL writes into {@code postmaster.pid} about itself.
+ * The contents of {@code postmaster.pid}.
  *
  * @param directory the data directory at the server's start
- * @param ready whether it says that it takes connections
+ * @param ready whether the server accepts connections
  */
 record PostmasterFile(long pid, String directory, int port, boolean ready) {
 

@@ -17,7 +17,7 @@ final class ServerLauncher {
     /** Includes crash recovery. */
     private static final Duration SINGLE_USER_LIMIT = Duration.ofMinutes(5);
 
-    /** What differs from PostgreSQL's defaults: a small server for one node, with all of its durability. */
+    /** Overrides of PostgreSQL's defaults: a small, fully durable server for one node. */
     private static final Map<String, String> SETTINGS = Map.ofEntries(
             Map.entry("listen_addresses", "127.0.0.1"),
             Map.entry("unix_socket_directories", ""),
@@ -35,7 +35,7 @@ final class ServerLauncher {
             Map.entry("jit", "off"),
             Map.entry("lc_messages", "C"),
             Map.entry("log_checkpoints", "off"),
-            // The log cannot outgrow a week: each day's file is begun anew.
+            // Retains one week of logs: each weekday's file is overwritten.
             Map.entry("logging_collector", "on"),
             Map.entry("log_filename", "postgresql-%a.log"),
             Map.entry("log_rotation_age", "1d"),

@@ -1,6 +1,6 @@
 /**
- * A PostgreSQL of the node's own, for whoever configured none: real binaries, fsync on, kept under the data directory.
- * This package is an adapter: it may use files, processes and threads directly.
+ * The embedded PostgreSQL for a node without a configured database: real binaries with fsync on, stored in the data
+ * directory. This package is an adapter, so it may use files, processes and threads directly.
  */
 @NullMarked
 package io.rowlock.node.postgres;

@@ -15,8 +15,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 
 /**
- * Reads the node's figures when Prometheus asks, and not before: what nobody asks for costs the counters alone. Everything else
- * that is exported comes from Quarkus.
+ * Collects the node's metrics at each Prometheus scrape. Between scrapes, only counters are updated. Quarkus provides
+ * all other exported metrics.
  */
 @Singleton
 public class NodeCollector extends Collector {
@@ -42,7 +42,7 @@ public class NodeCollector extends Collector {
 
     @SuppressWarnings("deprecation") // of its successor, Quarkus would have to make another registry
     void begin(@Observes StartupEvent event, PrometheusMeterRegistry registry) {
-        // The only way to the one that is exported: injected by itself, it would be another.
+        // An injected CollectorRegistry would not be the exported one.
         registry.getPrometheusRegistry().register(this);
     }
 

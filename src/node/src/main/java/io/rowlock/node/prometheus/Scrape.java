@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One answer to Prometheus while it is gathered: every metric, also one without a value. */
+/** Collects the samples of one Prometheus scrape. It includes every metric, even one without samples. */
 final class Scrape implements MetricSink {
 
     private final Map<Metric, List<Sample>> samples = new LinkedHashMap<>();
@@ -23,11 +23,11 @@ final class Scrape implements MetricSink {
     }
 
     private List<Sample> of(Metric metric) {
-        List<Sample> mine = samples.get(metric);
-        if (mine == null) {
-            throw new IllegalArgumentException(metric.name() + " is missing in the list of all metrics");
+        List<Sample> series = samples.get(metric);
+        if (series == null) {
+            throw new IllegalArgumentException(metric.name() + " is missing from NodeMetrics.all()");
         }
-        return mine;
+        return series;
     }
 
     @Override
@@ -37,23 +37,23 @@ final class Scrape implements MetricSink {
 
     @Override
     public void histogram(Metric metric, LatencyHistogram durations, String... labels) {
-        List<Sample> mine = of(metric);
-        List<String> stepNames = new ArrayList<>(metric.labels());
-        stepNames.add("le");
+        List<Sample> series = of(metric);
+        List<String> bucketLabels = new ArrayList<>(metric.labels());
+        bucketLabels.add("le");
         long count = 0;
-        for (int step = 0; step <= LatencyHistogram.buckets(); step++) {
-            count += durations.count(step);
+        for (int bucket = 0; bucket <= LatencyHistogram.buckets(); bucket++) {
+            count += durations.count(bucket);
             List<String> values = new ArrayList<>(List.of(labels));
             values.add(
-                    step == LatencyHistogram.buckets()
+                    bucket == LatencyHistogram.buckets()
                             ? "+Inf"
-                            : BigDecimal.valueOf(LatencyHistogram.upperBoundSeconds(step))
+                            : BigDecimal.valueOf(LatencyHistogram.upperBoundSeconds(bucket))
                                     .stripTrailingZeros()
                                     .toPlainString());
-            mine.add(new Sample(metric.name() + "_bucket", stepNames, values, count));
+            series.add(new Sample(metric.name() + "_bucket", bucketLabels, values, count));
         }
-        mine.add(new Sample(metric.name() + "_count", metric.labels(), List.of(labels), count));
-        mine.add(new Sample(metric.name() + "_sum", metric.labels(), List.of(labels), durations.totalSeconds()));
+        series.add(new Sample(metric.name() + "_count", metric.labels(), List.of(labels), count));
+        series.add(new Sample(metric.name() + "_sum", metric.labels(), List.of(labels), durations.totalSeconds()));
     }
 
     List<MetricFamilySamples> families() {

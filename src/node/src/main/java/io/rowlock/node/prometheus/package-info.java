@@ -1,4 +1,4 @@
-/** What {@code /q/metrics} tells, as Prometheus wants it. */
+/** The Prometheus export under {@code /q/metrics}. */
 @NullMarked
 package io.rowlock.node.prometheus;
 

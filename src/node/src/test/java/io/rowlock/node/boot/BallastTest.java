@@ -21,7 +21,7 @@ class BallastTest {
     }
 
     @Test
-    void itIsTakenOnWhereThereIsRoomAndThrownOffWhereThereIsNone() throws IOException {
+    void isCreatedIfThereIsSpaceAndDeletedOnAFullDisk() throws IOException {
         assertThat(afterTrimWith(2L * Ballast.BYTES - 1)).isZero();
         assertThat(afterTrimWith(2L * Ballast.BYTES)).isEqualTo(Ballast.BYTES);
         assertThat(afterTrimWith(Ballast.BYTES)).isEqualTo(Ballast.BYTES);

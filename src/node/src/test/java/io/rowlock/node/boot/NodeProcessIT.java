@@ -212,7 +212,7 @@ class NodeProcessIT {
     }
 
     @Test
-    void anUnknownKeyIsRefusedOnTheCommandLineAndInAFile() throws Exception {
+    void anUnknownKeyIsRejectedOnTheCommandLineAndInAFile() throws Exception {
         assertRefused(ExitCode.CONFIGURATION, "did you mean rowlock.node-id?", "rowlock.nodeid=2");
         Files.writeString(
                 Files.createDirectories(directory.resolve("config")).resolve("application.properties"),
@@ -266,14 +266,14 @@ class NodeProcessIT {
     }
 
     @Test
-    void aDataDirectoryThatIsAFileIsRefused() throws Exception {
+    void aDataDirectoryThatIsAFileIsRejected() throws Exception {
         Files.writeString(directory.resolve("taken"), "");
         assertRefused(ExitCode.DATA_DIRECTORY, "taken is a file", "rowlock.data-dir=taken");
     }
 
     @Test
     @LongTier
-    void aPostgresThatTakesConnectionsAndSaysNothingIsSaidToo() throws Exception {
+    void anUnresponsivePostgresIsReported() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             assertRefused(
                     ExitCode.DATABASE,
@@ -284,13 +284,13 @@ class NodeProcessIT {
 
     @Test
     @LongTier
-    void aPostgresOfTheNodesOwnMayBeSlowForLongerThanAnother() throws Exception {
+    void theEmbeddedPostgresGetsALongerStartTimeout() throws Exception {
         try (EmbeddedPostgres left = EmbeddedPostgres.launch(directory.resolve("data"))) {
             left.awaitReady(Duration.ofMinutes(1));
             signal("STOP", left.pid());
             // The first try alone takes longer than that.
             try (NodeProcess node = start("rowlock.database.start-timeout=1s")) {
-                node.awaitLine("PostgreSQL is not there yet");
+                node.awaitLine("Waiting for PostgreSQL");
                 signal("CONT", left.pid());
                 node.awaitReady();
             } finally {
@@ -316,7 +316,7 @@ class NodeProcessIT {
     }
 
     @Test
-    void aDirectoryOfAnotherUserIsRefusedToAnOrdinaryOne() throws Exception {
+    void aDirectoryOfAnotherUserIsRejectedToAnOrdinaryOne() throws Exception {
         Path closed = Files.createDirectories(directory.resolve("closed"));
         assertThat(closed.toFile().setWritable(false)).isTrue();
         if (Files.isWritable(closed)) {
@@ -327,7 +327,7 @@ class NodeProcessIT {
     }
 
     @Test
-    void whatIsNoSettingIsNotUnderstood() throws Exception {
+    void anArgumentThatIsNoSettingIsRejected() throws Exception {
         try (NodeProcess node = NodeProcess.start(directory, Map.of(), "x")) {
             assertThat(node.awaitExit()).isEqualTo(ExitCode.CONFIGURATION.code());
             assertThat(node.output())

@@ -181,7 +181,7 @@ class SchemaMigrationTest {
     }
 
     @Test
-    void letsThoseGoOnWhoWaitBehindItForATableInUse() throws Exception {
+    void doesNotBlockOtherSessionsWhileATableIsLocked() throws Exception {
         TestDatabase.run(unlimited, "CREATE TABLE public.used (id int)");
         SchemaMigration migration = migration("late", "ALTER TABLE public.used ADD COLUMN more int");
         try (Connection user = postgresConnection();

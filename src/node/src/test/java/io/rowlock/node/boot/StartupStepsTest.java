@@ -76,7 +76,7 @@ class StartupStepsTest {
     }
 
     @Test
-    void aStepThatWaitsForOthersIsGivenUpByTheStop() throws Exception {
+    void aStopCancelsAWaitingStep() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch givenUp = new CountDownLatch(1);
         CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> {

@@ -18,7 +18,7 @@ class DatabaseUrlTest {
         "postgres://me:s3/c@r?et@db/rowlock, postgres://...@db/rowlock",
         "me:s3cret@db/rowlock, ...@db/rowlock",
     })
-    void tellsWhereTheDatabaseIsAndNoMore(String url, String told) {
+    void retainsTheAddressAndRemovesSecrets(String url, String told) {
         assertThat(DatabaseUrl.withoutSecrets(url)).isEqualTo(told);
     }
 }

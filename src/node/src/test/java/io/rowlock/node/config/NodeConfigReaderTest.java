@@ -129,7 +129,7 @@ class NodeConfigReaderTest {
         environment.put("OTHER_ROWLOCK_PORT", "1");
         assertThat(read().warnings())
                 .hasSize(2)
-                .allSatisfy(warning -> assertThat(warning).contains("means nothing to Rowlock"));
+                .allSatisfy(warning -> assertThat(warning).contains("is not a Rowlock setting"));
     }
 
     @ParameterizedTest
@@ -141,7 +141,7 @@ class NodeConfigReaderTest {
         "rowlock.broker.num.partition, num.partitions",
         "%prod.rowlock.datadir, rowlock.data-dir",
     })
-    void anUnknownKeyIsRefusedWithTheNearestKnownOne(String wrong, String right) {
+    void anUnknownKeyIsRejectedWithTheNearestKnownOne(String wrong, String right) {
         assertThatThrownBy(() -> read(wrong, "1"))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("did you mean " + right + "?")
@@ -149,10 +149,10 @@ class NodeConfigReaderTest {
     }
 
     @Test
-    void aKafkaSettingThatMeansNothingHereSaysWhy() {
+    void anUnusedKafkaSettingIsRejectedWithTheReason() {
         assertThatThrownBy(() -> read("rowlock.broker.zookeeper.connect", "localhost:2181"))
                 .isInstanceOf(InvalidConfigException.class)
-                .hasMessageContaining("means nothing here");
+                .hasMessageContaining("is not used by Rowlock");
     }
 
     @Test
@@ -246,20 +246,20 @@ class NodeConfigReaderTest {
     }
 
     @Test
-    void aProtocolThatIsNotServedIsRefused() {
+    void aProtocolThatIsNotServedIsRejected() {
         assertThatThrownBy(() -> read("rowlock.listeners.client.protocol", "SASL_SSL"))
                 .hasMessageContaining("write PLAINTEXT");
     }
 
     @Test
-    void anotherDatabaseIsRefused() {
+    void anotherDatabaseIsRejected() {
         assertThatThrownBy(() -> read("quarkus.datasource.jdbc.url", "jdbc:mysql://db/rowlock"))
                 .hasMessageContaining("jdbc:postgresql://");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql://me:s3cret@db/rowlock", "jdbc:postgresql://me:s3cret@db/rowlock"})
-    void aPasswordInTheUrlIsRefusedAndNotTold(String url) {
+    void aPasswordBeforeTheHostIsRejectedAndNotPrinted(String url) {
         assertThatThrownBy(() -> read("quarkus.datasource.jdbc.url", url))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("//...@db/rowlock'")
@@ -282,7 +282,7 @@ class NodeConfigReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "1.5G", "10%", "1 GiB", "8388608T", "1234567890123"})
-    void whatIsNoNumberOfBytesIsRefused(String text) {
+    void anInvalidSizeIsRejected(String text) {
         assertThatThrownBy(() -> read("rowlock.log.disk-reserve", text))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessage(

@@ -63,7 +63,7 @@ class SettingNamesTest {
         "KAFKA_ADVERTISED_LISTENERS, ROWLOCK_LISTENERS_",
         "KAFKA_ADVERTISED_HOST_NAME, write ROWLOCK_LISTENERS_CLIENT_ADVERTISED_HOST",
         "KAFKA_SSL_KEY_PASSWORD, no authentication or encryption",
-        "KAFKA_CFG_COLOUR, means nothing to Rowlock",
+        "KAFKA_CFG_COLOUR, is not a Rowlock setting",
         "ROWLOCK_LOG_RETENTION_HOURS, write ROWLOCK_BROKER_LOG_RETENTION_HOURS",
         "ROWLOCK_NODEID, did you mean ROWLOCK_NODE_ID?"
     })

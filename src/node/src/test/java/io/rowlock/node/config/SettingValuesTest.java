@@ -211,7 +211,7 @@ class SettingValuesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            rowlock.broker.default.replication.factor=3            | embedded PostgreSQL is alone
+            rowlock.broker.default.replication.factor=3            | embedded PostgreSQL is the only node
             rowlock.broker.message.max.bytes=200M                  | socket.request.max.bytes limits requests
             quarkus.datasource.username=me                         | quarkus.datasource.jdbc.url is not set
             """)

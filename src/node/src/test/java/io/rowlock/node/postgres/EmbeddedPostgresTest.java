@@ -119,7 +119,7 @@ class EmbeddedPostgresTest {
     }
 
     @Test
-    void nobodyEntersWithoutThePassword() throws Exception {
+    void requiresThePassword() throws Exception {
         launch();
         assertThatThrownBy(() -> DriverManager.getConnection(
                         postgres().jdbcUrl(), postgres().username(), "guess"))
@@ -130,7 +130,7 @@ class EmbeddedPostgresTest {
     }
 
     @Test
-    void takesOverWhatAKilledNodeLeftRunning() throws Exception {
+    void adoptsTheServerOfAKilledNode() throws Exception {
         EmbeddedPostgres killed = launch();
         run("CREATE TABLE kept AS SELECT 42 AS answer");
         // What a kill -9 of the node leaves: a server whose keeper is gone. The new node knows nothing of the old one.
@@ -216,7 +216,7 @@ class EmbeddedPostgresTest {
     }
 
     @Test
-    void waitsForWhatAKilledServerLeftHanging() throws Exception {
+    void waitsForTheProcessesOfAKilledServer() throws Exception {
         EmbeddedPostgres next;
         try (HangingServer killed = new HangingServer()) {
             killed.process.destroyForcibly();
@@ -268,7 +268,7 @@ class EmbeddedPostgresTest {
     }
 
     @Test
-    void whatABrokenFirstStartLeftIsCleanedUp() throws Exception {
+    void cleansUpAfterAFailedFirstStart() throws Exception {
         Path home = directory.resolve("postgresql");
         Files.delete(programs(home));
         for (String partial : List.of("data.partial", "bin-" + PostgresBinaries.version() + ".partial")) {
@@ -397,7 +397,7 @@ class EmbeddedPostgresTest {
     }
 
     @Test
-    void damagedDataIsSaidPlainly() throws Exception {
+    void damagedDataIsReportedClearly() throws Exception {
         launch();
         postgres().close();
         Files.delete(directory.resolve("postgresql/data/global/pg_control"));

@@ -76,7 +76,7 @@ class PostgresUserTest {
     }
 
     @Test
-    void whereNothingWorksItSaysWhatTo() throws IOException {
+    void explainsWhatToDoIfNoUserWorks() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         Path home = home();
         assertThatThrownBy(() -> PostgresUser.choose(home, NO_UNSHARE))

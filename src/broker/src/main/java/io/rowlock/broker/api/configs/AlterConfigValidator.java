@@ -10,56 +10,59 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What can be said of wishes without knowing any settings; in Kafka's order, with its errors and messages. */
+/**
+ * Validates an alter-config request without reading the current settings. Uses Kafka's order of checks, errors and
+ * messages.
+ */
 final class AlterConfigValidator {
 
     private record Resource(byte type, String name) {}
 
     private AlterConfigValidator() {}
 
-    /** For each wish why it is refused, or null. */
-    static List<@Nullable Outcome> validate(List<ConfigAlteration> wishes) {
+    /** Returns the error for each alteration, or null for a valid one. */
+    static List<@Nullable Outcome> validate(List<ConfigAlteration> alterations) {
         Map<Resource, Integer> times = new HashMap<>();
-        wishes.forEach(wish -> times.merge(new Resource(wish.type(), wish.name()), 1, Integer::sum));
-        List<@Nullable Outcome> outcomes = new ArrayList<>(wishes.size());
-        for (ConfigAlteration wish : wishes) {
-            boolean once = times.getOrDefault(new Resource(wish.type(), wish.name()), 0) == 1;
-            outcomes.add(once ? check(wish) : Outcome.invalidRequest("Each resource must appear at most once."));
+        alterations.forEach(
+                alteration -> times.merge(new Resource(alteration.type(), alteration.name()), 1, Integer::sum));
+        List<@Nullable Outcome> outcomes = new ArrayList<>(alterations.size());
+        for (ConfigAlteration alteration : alterations) {
+            boolean once = times.getOrDefault(new Resource(alteration.type(), alteration.name()), 0) == 1;
+            outcomes.add(once ? check(alteration) : Outcome.invalidRequest("Each resource must appear at most once."));
         }
         return outcomes;
     }
 
-    private static @Nullable Outcome check(ConfigAlteration wish) {
+    private static @Nullable Outcome check(ConfigAlteration alteration) {
         Set<String> names = new HashSet<>();
-        if (!wish.ops().stream().allMatch(op -> names.add(op.name()))) {
+        if (!alteration.ops().stream().allMatch(op -> names.add(op.name()))) {
             return Outcome.invalidRequest("Error due to duplicate config keys");
         }
-        String nulls = wish.ops().stream()
+        String nulls = alteration.ops().stream()
                 .filter(op -> op.operation() != ConfigOp.DELETE && op.value() == null)
                 .map(ConfigOp::name)
                 .collect(Collectors.joining(", "));
         if (!nulls.isEmpty()) {
             return Outcome.invalidRequest("Null value not supported for : " + nulls);
         }
-        return switch (wish.type()) {
-            case ResourceTypes.TOPIC, ResourceTypes.BROKER -> unknownOperation(wish);
-            // Log levels cannot be replaced as a whole: Kafka knows no such resource in AlterConfigs.
-            case ResourceTypes.BROKER_LOGGER -> wish.replacesAll() ? unknownType(wish) : null;
+        return switch (alteration.type()) {
+            case ResourceTypes.TOPIC, ResourceTypes.BROKER -> unknownOperation(alteration);
+            // Kafka's AlterConfigs does not support the BROKER_LOGGER resource.
+            case ResourceTypes.BROKER_LOGGER -> alteration.replacesAll() ? unknownType(alteration) : null;
             case ResourceTypes.CLIENT_METRICS ->
-                Outcome.invalidRequest("Client metrics cannot be subscribed to: client telemetry is not served");
+                Outcome.invalidRequest("Client metrics subscriptions are not supported");
             case ResourceTypes.GROUP ->
-                Outcome.invalidRequest(
-                        "Groups have no settings: there are no groups of the kinds that have in this" + " version");
-            default -> unknownType(wish);
+                Outcome.invalidRequest("Group configs are not supported: this version has only classic groups");
+            default -> unknownType(alteration);
         };
     }
 
-    private static Outcome unknownType(ConfigAlteration wish) {
-        return Outcome.invalidRequest("Unknown resource type " + wish.type());
+    private static Outcome unknownType(ConfigAlteration alteration) {
+        return Outcome.invalidRequest("Unknown resource type " + alteration.type());
     }
 
-    private static @Nullable Outcome unknownOperation(ConfigAlteration wish) {
-        return wish.ops().stream()
+    private static @Nullable Outcome unknownOperation(ConfigAlteration alteration) {
+        return alteration.ops().stream()
                 .filter(op -> !op.isKnown())
                 .findFirst()
                 .map(op -> Outcome.invalidRequest("Unknown operations type " + op.operation()))

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** AlterConfigs, versions 0 to 2 (KIP-133): replaces all that is set for topics and brokers. */
+/** AlterConfigs, versions 0 to 2 (KIP-133): replaces the whole configuration of topics and brokers. */
 public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest, AlterConfigsResponse> {
 
     private final ConfigAlterer alterer;
@@ -22,11 +22,11 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
 
     @Override
     public void handle(RequestContext context, AlterConfigsRequest request, Consumer<AlterConfigsResponse> reply) {
-        List<ConfigAlteration> wishes = request.resources().stream()
+        List<ConfigAlteration> alterations = request.resources().stream()
                 .map(AlterConfigsHandler::toAlteration)
                 .toList();
-        alterer.alter(wishes, request.validateOnly(), context.scheduler())
-                .thenAccept(outcomes -> reply.accept(response(wishes, outcomes)));
+        alterer.alter(alterations, request.validateOnly(), context.scheduler())
+                .thenAccept(outcomes -> reply.accept(response(alterations, outcomes)));
     }
 
     private static ConfigAlteration toAlteration(AlterConfigsResource resource) {
@@ -39,14 +39,14 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
                         .toList());
     }
 
-    private static AlterConfigsResponse response(List<ConfigAlteration> wishes, List<Outcome> outcomes) {
-        List<AlterConfigsResourceResponse> responses = new ArrayList<>(wishes.size());
-        for (int i = 0; i < wishes.size(); i++) {
+    private static AlterConfigsResponse response(List<ConfigAlteration> alterations, List<Outcome> outcomes) {
+        List<AlterConfigsResourceResponse> responses = new ArrayList<>(alterations.size());
+        for (int i = 0; i < alterations.size(); i++) {
             responses.add(new AlterConfigsResourceResponse()
                     .setErrorCode(outcomes.get(i).error().code())
                     .setErrorMessage(outcomes.get(i).message())
-                    .setResourceType(wishes.get(i).type())
-                    .setResourceName(wishes.get(i).name()));
+                    .setResourceType(alterations.get(i).type())
+                    .setResourceName(alterations.get(i).name()));
         }
         return new AlterConfigsResponse().setResponses(responses);
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request wants of one resource.
+ * The requested changes to one config resource.
  *
- * @param type Kafka's code of the kind of resource; any number may come
- * @param replacesAll whether all that is set and not named goes, as AlterConfigs has it
+ * @param type Kafka's resource type code; not validated yet
+ * @param replacesAll whether settings that the request omits are removed, as in AlterConfigs
  */
 record ConfigAlteration(byte type, String name, boolean replacesAll, List<ConfigOp> ops) {
 
-    /** What came of it. */
+    /** The result for one resource. */
     record Outcome(ErrorCode error, @Nullable String message) {
 
         static final Outcome DONE = new Outcome(ErrorCode.NONE, null);

@@ -27,18 +27,21 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Changes settings as requests want them: each resource for itself, all settings of one or none. Thread-safe, never blocks. */
+/**
+ * Executes AlterConfigs and IncrementalAlterConfigs. Each resource changes atomically, and independently of the others.
+ * Thread-safe and non-blocking.
+ */
 public final class ConfigAlterer {
 
     /** The limit of Kafka's controller. */
     static final int CHANGES_PER_REQUEST_MAX = 10_000;
 
-    /** These requests name no time; clients give up after 30 seconds of their own. */
+    /** These requests have no timeout field, and clients give up after 30 s. */
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final System.Logger LOG = System.getLogger(ConfigAlterer.class.getName());
 
-    /** One resource whose settings are kept, and where its outcome belongs. */
+    /** A change for the metadata store, and the position of its outcome in the response. */
     private record StoredChange(int index, ConfigChange change) {}
 
     private final MetadataStore store;
@@ -49,85 +52,89 @@ public final class ConfigAlterer {
     private final int self;
 
     /**
-     * @param awaitServed completes when this node has applied all up to that version of the metadata
-     * @param atStart what was set where this node was started
+     * @param awaitServed completes when this node has applied the given metadata version
+     * @param staticSettings this node's static settings
      * @param self id of this node
      */
     public ConfigAlterer(
             MetadataStore store,
             Supplier<MetadataImage> image,
             LongFunction<CompletionStage<Void>> awaitServed,
-            BrokerSettings atStart,
+            BrokerSettings staticSettings,
             int self,
             LogLevels logLevels) {
         this.store = store;
         this.image = image;
         this.awaitServed = awaitServed;
-        this.edits = new ConfigEdits(atStart, self);
+        this.edits = new ConfigEdits(staticSettings, self);
         this.logLevels = new LogLevelAlterer(self, logLevels);
         this.self = self;
     }
 
-    /** Completes with one outcome for each wish, in order, when this node has applied what was changed. */
-    CompletionStage<List<Outcome>> alter(List<ConfigAlteration> wishes, boolean validateOnly, Scheduler scheduler) {
-        if (wishes.stream().mapToLong(wish -> wish.ops().size()).sum() > CHANGES_PER_REQUEST_MAX
-                || wishes.size() > CHANGES_PER_REQUEST_MAX) {
+    /** Completes with one outcome per alteration, in order, when this node has applied the changes. */
+    CompletionStage<List<Outcome>> alter(
+            List<ConfigAlteration> alterations, boolean validateOnly, Scheduler scheduler) {
+        if (alterations.stream()
+                                .mapToLong(alteration -> alteration.ops().size())
+                                .sum()
+                        > CHANGES_PER_REQUEST_MAX
+                || alterations.size() > CHANGES_PER_REQUEST_MAX) {
             Outcome tooMany =
                     new Outcome(ErrorCode.POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
-            return CompletableFuture.completedFuture(Collections.nCopies(wishes.size(), tooMany));
+            return CompletableFuture.completedFuture(Collections.nCopies(alterations.size(), tooMany));
         }
-        List<@Nullable Outcome> checked = AlterConfigValidator.validate(wishes);
-        List<Outcome> outcomes = new ArrayList<>(wishes.size());
-        List<StoredChange> kept = new ArrayList<>();
-        for (int i = 0; i < wishes.size(); i++) {
-            Outcome refusal = checked.get(i);
-            outcomes.add(refusal != null ? refusal : begin(i, wishes.get(i), validateOnly, kept));
+        List<@Nullable Outcome> checked = AlterConfigValidator.validate(alterations);
+        List<Outcome> outcomes = new ArrayList<>(alterations.size());
+        List<StoredChange> stored = new ArrayList<>();
+        for (int i = 0; i < alterations.size(); i++) {
+            Outcome rejection = checked.get(i);
+            outcomes.add(rejection != null ? rejection : begin(i, alterations.get(i), validateOnly, stored));
         }
-        if (kept.isEmpty()) {
+        if (stored.isEmpty()) {
             return CompletableFuture.completedFuture(outcomes);
         }
         if (validateOnly) {
-            kept.forEach(one -> outcomes.set(one.index(), validated(one.change())));
+            stored.forEach(one -> outcomes.set(one.index(), validated(one.change())));
             return CompletableFuture.completedFuture(outcomes);
         }
-        return Deadline.limit(change(kept), scheduler, TIMEOUT, () -> same(kept, timedOut()))
+        return Deadline.limit(change(stored), scheduler, TIMEOUT, () -> same(stored, timedOut()))
                 .thenApply(results -> {
-                    for (int i = 0; i < kept.size(); i++) {
-                        outcomes.set(kept.get(i).index(), results.get(i));
+                    for (int i = 0; i < stored.size(); i++) {
+                        outcomes.set(stored.get(i).index(), results.get(i));
                     }
                     return outcomes;
                 });
     }
 
-    /** What is not kept is done at once; of the rest, which goes to {@code kept}, the outcome is replaced later. */
-    private Outcome begin(int index, ConfigAlteration wish, boolean validateOnly, List<StoredChange> kept) {
-        switch (wish.type()) {
+    /** Applies a log level change immediately. Queues a stored change, whose outcome the caller replaces later. */
+    private Outcome begin(int index, ConfigAlteration alteration, boolean validateOnly, List<StoredChange> stored) {
+        switch (alteration.type()) {
             case ResourceTypes.TOPIC -> {
-                String problem = TopicNames.problem(wish.name());
-                if (wish.name().isEmpty()) {
+                String problem = TopicNames.problem(alteration.name());
+                if (alteration.name().isEmpty()) {
                     return Outcome.invalidRequest("Default topic resources are not allowed.");
                 } else if (problem != null) {
                     return new Outcome(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
                 }
-                kept.add(new StoredChange(
+                stored.add(new StoredChange(
                         index,
                         new ConfigChange(
-                                new ConfigResource.Topic(wish.name()),
-                                edits.ofTopic(wish, FeatureLevels.finalizedIn(image.get())))));
+                                new ConfigResource.Topic(alteration.name()),
+                                edits.ofTopic(alteration, FeatureLevels.finalizedIn(image.get())))));
             }
             case ResourceTypes.BROKER -> {
-                Outcome refusal = checkNode(wish.name());
-                if (refusal != null) {
-                    return refusal;
+                Outcome rejection = checkNode(alteration.name());
+                if (rejection != null) {
+                    return rejection;
                 }
                 ConfigResource resource =
-                        wish.name().isEmpty() ? new ConfigResource.AllNodes() : new ConfigResource.Node(self);
-                kept.add(new StoredChange(index, new ConfigChange(resource, edits.ofBroker(resource, wish))));
+                        alteration.name().isEmpty() ? new ConfigResource.AllNodes() : new ConfigResource.Node(self);
+                stored.add(new StoredChange(index, new ConfigChange(resource, edits.ofBroker(resource, alteration))));
             }
             case ResourceTypes.BROKER_LOGGER -> {
-                return logLevels.alter(wish, validateOnly);
+                return logLevels.alter(alteration, validateOnly);
             }
-            default -> throw new IllegalArgumentException("unchecked resource type " + wish.type());
+            default -> throw new IllegalArgumentException("unchecked resource type " + alteration.type());
         }
         return Outcome.DONE;
     }
@@ -156,28 +163,28 @@ public final class ConfigAlterer {
             }
             current = topic.configs();
         }
-        return change.edit().decide(current, now.brokerOverrides()) instanceof Decision.Reject refusal
-                ? new Outcome(refusal.error(), refusal.message())
+        return change.edit().decide(current, now.brokerOverrides()) instanceof Decision.Reject rejection
+                ? new Outcome(rejection.error(), rejection.message())
                 : Outcome.DONE;
     }
 
-    /** As Kafka does, tells what is wrong with the settings rather than that there is no such topic. */
+    /** As in Kafka, an invalid setting takes precedence over an unknown topic. */
     private Outcome unknownTopic(ConfigChange change) {
         Decision decision = change.edit().decide(Map.of(), image.get().brokerOverrides());
-        if (decision instanceof Decision.Reject refusal) {
-            return new Outcome(refusal.error(), refusal.message());
+        if (decision instanceof Decision.Reject rejection) {
+            return new Outcome(rejection.error(), rejection.message());
         }
         String name = ((ConfigResource.Topic) change.resource()).name();
         return new Outcome(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + name + "' does not exist.");
     }
 
-    private CompletionStage<List<Outcome>> change(List<StoredChange> kept) {
-        return store.alterConfigs(kept.stream().map(StoredChange::change).toList())
-                .thenCompose(results -> settled(kept, results))
-                .exceptionally(failure -> same(kept, failed(failure)));
+    private CompletionStage<List<Outcome>> change(List<StoredChange> stored) {
+        return store.alterConfigs(stored.stream().map(StoredChange::change).toList())
+                .thenCompose(results -> settled(stored, results))
+                .exceptionally(failure -> same(stored, failed(failure)));
     }
 
-    private CompletionStage<List<Outcome>> settled(List<StoredChange> kept, List<AlterConfigsResult> results) {
+    private CompletionStage<List<Outcome>> settled(List<StoredChange> stored, List<AlterConfigsResult> results) {
         List<Outcome> outcomes = new ArrayList<>(results.size());
         long version = 0;
         for (int i = 0; i < results.size(); i++) {
@@ -185,11 +192,11 @@ public final class ConfigAlterer {
             if (result instanceof AlterConfigsResult.Altered altered) {
                 version = Math.max(version, altered.version());
                 outcomes.add(Outcome.DONE);
-            } else if (result instanceof AlterConfigsResult.Rejected refused) {
+            } else if (result instanceof AlterConfigsResult.Rejected rejected) {
                 outcomes.add(new Outcome(
-                        refused.rejection().error(), refused.rejection().message()));
+                        rejected.rejection().error(), rejected.rejection().message()));
             } else {
-                outcomes.add(unknownTopic(kept.get(i).change()));
+                outcomes.add(unknownTopic(stored.get(i).change()));
             }
         }
         return version == 0
@@ -197,24 +204,24 @@ public final class ConfigAlterer {
                 : awaitServed.apply(version).thenApply(served -> outcomes);
     }
 
-    private static List<Outcome> same(List<StoredChange> kept, Outcome outcome) {
-        return Collections.nCopies(kept.size(), outcome);
+    private static List<Outcome> same(List<StoredChange> stored, Outcome outcome) {
+        return Collections.nCopies(stored.size(), outcome);
     }
 
     private static Outcome timedOut() {
         return new Outcome(
                 ErrorCode.REQUEST_TIMED_OUT,
-                "The settings are not changed and in force after " + TIMEOUT.toMillis() + " ms; they may yet be.");
+                "The config change timed out after " + TIMEOUT.toMillis() + " ms. It may still be applied.");
     }
 
-    /** Retriable where the store cannot be asked; anything else is a defect, and is logged. */
+    /** An unavailable store gives a retriable error. Any other failure is a bug, and is logged. */
     private static Outcome failed(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof MetadataUnavailableException) {
-            return new Outcome(ErrorCode.NOT_CONTROLLER, "The metadata store cannot be asked now; try again.");
+            return new Outcome(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
         }
-        LOG.log(System.Logger.Level.ERROR, "A change of settings failed", cause);
-        return new Outcome(ErrorCode.UNKNOWN_SERVER_ERROR, "The change failed; the node's log says why.");
+        LOG.log(System.Logger.Level.ERROR, "A config change failed", cause);
+        return new Outcome(ErrorCode.UNKNOWN_SERVER_ERROR, "The change failed. See the broker's log for the cause.");
     }
 }

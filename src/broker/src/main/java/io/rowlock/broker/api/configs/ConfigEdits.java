@@ -25,25 +25,25 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What wishes make of the settings that there are; with Kafka's errors and messages. */
+/** Applies alter-config operations to the current settings, with Kafka's errors and messages. */
 final class ConfigEdits {
 
-    /** What broker settings would have to hold together with. */
-    private final BrokerSettings atStart;
+    /** The static settings, with which dynamic ones must be consistent. */
+    private final BrokerSettings staticSettings;
 
     private final int self;
 
-    /** @param atStart what was set where this node was started */
-    ConfigEdits(BrokerSettings atStart, int self) {
-        this.atStart = atStart;
+    /** @param staticSettings this node's static settings */
+    ConfigEdits(BrokerSettings staticSettings, int self) {
+        this.staticSettings = staticSettings;
         this.self = self;
     }
 
-    /** Topic settings are checked as a whole: what a wish does not touch must be right, too. */
-    ConfigChange.Edit ofTopic(ConfigAlteration wish, FeatureLevels features) {
+    /** Validates the topic's whole configuration, including settings that the request does not change. */
+    ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
         return (current, overrides) -> {
-            Map<String, String> next = wish.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
-            for (ConfigOp op : wish.ops()) {
+            Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
+            for (ConfigOp op : alteration.ops()) {
                 Setting setting = TopicConfigs.find(op.name());
                 if (isListOp(op) && !isList(setting)) {
                     return new Reject(
@@ -57,7 +57,7 @@ final class ConfigEdits {
             }
             try {
                 next.replaceAll(TopicConfigs::accept);
-                TopicSettings.checkConsistency(next, atStart.withUsable(overrides, self, unusable -> {}));
+                TopicSettings.checkConsistency(next, staticSettings.withUsable(overrides, self, unusable -> {}));
                 return new Replace(InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS)));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
@@ -65,11 +65,11 @@ final class ConfigEdits {
         };
     }
 
-    /** Of broker settings only what a wish changes is checked: others may be there that only other versions take. */
-    ConfigChange.Edit ofBroker(ConfigResource resource, ConfigAlteration wish) {
+    /** Validates only the changed settings. Other stored ones may come from another Rowlock version. */
+    ConfigChange.Edit ofBroker(ConfigResource resource, ConfigAlteration alteration) {
         return (current, overrides) -> {
-            Map<String, String> next = wish.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
-            for (ConfigOp op : wish.ops()) {
+            Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
+            for (ConfigOp op : alteration.ops()) {
                 Setting setting = BrokerConfigs.find(op.name());
                 if (isListOp(op) && !isList(setting)) {
                     return new Reject(
@@ -105,7 +105,7 @@ final class ConfigEdits {
             }
         }
         BrokerOverrides after = ConfigResource.withBrokerConfigs(resource, overrides, next);
-        atStart.with(after.supported(unusable -> {}), self);
+        staticSettings.with(after.supported(unusable -> {}), self);
         return new Replace(next);
     }
 
@@ -117,7 +117,10 @@ final class ConfigEdits {
         return setting != null && setting.type() == SettingType.LIST;
     }
 
-    /** No answer could carry it. One request cannot either, but several that append to a list. */
+    /**
+     * A response cannot carry such a value. A single request cannot either, but repeated appends to a list can build
+     * one.
+     */
     private static boolean isTooLong(@Nullable String value) {
         return value != null && value.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE;
     }
@@ -134,7 +137,7 @@ final class ConfigEdits {
             case ConfigOp.SET -> configs.put(op.name(), value);
             case ConfigOp.DELETE -> configs.remove(op.name());
             default -> {
-                // Where nothing is set, a list begins with Kafka's default, not with the node's.
+                // An unset list starts from Kafka's default, not from the broker's value.
                 String before = configs.getOrDefault(
                         op.name(), setting == null || setting.defaultValue() == null ? "" : setting.defaultValue());
                 List<String> words = new ArrayList<>(words(before));

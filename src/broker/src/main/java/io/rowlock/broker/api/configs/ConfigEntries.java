@@ -9,7 +9,7 @@ import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsSynony
 import java.util.ArrayList;
 import java.util.List;
 
-/** Settings as DescribeConfigs tells of them. */
+/** Builds the entries of a DescribeConfigs response. */
 final class ConfigEntries {
 
     private ConfigEntries() {}
@@ -28,7 +28,7 @@ final class ConfigEntries {
                 .setDocumentation(withDocumentation ? setting.fullDocumentation() : null);
     }
 
-    /** As Kafka has it, without a type and without documentation. */
+    /** As in Kafka, a logger's entry has no type and no documentation. */
     static DescribeConfigsResourceResult logger(String name, LogLevels.Level level) {
         return new DescribeConfigsResourceResult()
                 .setName(name)

@@ -3,9 +3,9 @@ package io.rowlock.broker.api.configs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request wants of one setting.
+ * A requested operation on one setting.
  *
- * @param operation Kafka's code (KIP-339); any number may come
+ * @param operation Kafka's code (KIP-339); not validated yet
  */
 record ConfigOp(byte operation, String name, @Nullable String value) {
 
@@ -22,7 +22,7 @@ record ConfigOp(byte operation, String name, @Nullable String value) {
         return operation >= SET && operation <= SUBTRACT;
     }
 
-    /** As Kafka's messages have it. */
+    /** The operation's name in Kafka's error messages. */
     String operationName() {
         return switch (operation) {
             case SET -> "SET";

@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest, DescribeConfigsResponse> {
 
     /**
-     * An answer that has so many settings takes in no more of them: a few bytes of a request may ask for dozens. Enough for 30,000 topics, of
-     * which {@code kafka-topics.sh --describe} asks in one request.
+     * A response with this many entries takes no further resources, because a few request bytes can ask for dozens of
+     * entries. This is enough for {@code kafka-topics.sh --describe} on 30,000 topics, which sends 1 request.
      */
     static final int ENTRIES_MAX = 1_000_000;
 
-    /** What is answered once, however often it is asked for. */
+    /** A resource gets one result, even if the request repeats it. */
     private record Resource(byte type, String name) {}
 
     private final Supplier<MetadataImage> image;
@@ -45,7 +45,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private final NodeDescription node;
     private final int self;
 
-    /** @param settings in force */
+    /** @param settings supplies the effective broker settings */
     public DescribeConfigsHandler(
             Supplier<MetadataImage> image,
             Supplier<BrokerSettings> settings,
@@ -81,7 +81,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             case ResourceTypes.TOPIC -> topic(resource, request);
             case ResourceTypes.BROKER -> broker(resource, request);
             case ResourceTypes.BROKER_LOGGER -> loggers(resource);
-            // Neither has anything set here, which is what Kafka answers of those with nothing set.
+            // These types have no settings here. Kafka responds in the same way for a resource with none set.
             case ResourceTypes.CLIENT_METRICS -> emptyResult(resource, "Client metrics subscription name");
             case ResourceTypes.GROUP -> emptyResult(resource, "Group name");
             default -> errorResult(ErrorCode.INVALID_REQUEST, "Unsupported resource type: " + resource.resourceType());
@@ -105,15 +105,15 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         }
     }
 
-    /** By its id the node with all its settings; by no name what was set at run time for all nodes. */
+    /** A node id selects all settings of that node. An empty name selects the cluster-wide dynamic settings. */
     private DescribeConfigsResult broker(DescribeConfigsResource resource, DescribeConfigsRequest request) {
         String name = resource.resourceName();
         if (name.isEmpty()) {
             return described(settings.get().describeAllNodes(), value -> false, resource, request);
         }
-        DescribeConfigsResult refusal = checkNode(name, " or empty string, but received ");
-        if (refusal != null) {
-            return refusal;
+        DescribeConfigsResult rejection = checkNode(name, " or empty string, but received ");
+        if (rejection != null) {
+            return rejection;
         }
         List<SettingValue> values = new ArrayList<>(settings.get().describe());
         values.addAll(node.values(image.get().node(self)));
@@ -137,9 +137,9 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         if (resource.resourceName().isEmpty()) {
             return errorResult(ErrorCode.INVALID_REQUEST, "Broker id must not be empty");
         }
-        DescribeConfigsResult refusal = checkNode(resource.resourceName(), " but received ");
-        if (refusal != null) {
-            return refusal;
+        DescribeConfigsResult rejection = checkNode(resource.resourceName(), " but received ");
+        if (rejection != null) {
+            return rejection;
         }
         List<DescribeConfigsResourceResult> configs = new ArrayList<>();
         new TreeMap<>(logLevels.effectiveLevels()).forEach((logger, level) -> {

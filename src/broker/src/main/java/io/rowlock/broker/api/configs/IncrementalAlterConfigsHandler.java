@@ -26,11 +26,11 @@ public final class IncrementalAlterConfigsHandler
             RequestContext context,
             IncrementalAlterConfigsRequest request,
             Consumer<IncrementalAlterConfigsResponse> reply) {
-        List<ConfigAlteration> wishes = request.resources().stream()
+        List<ConfigAlteration> alterations = request.resources().stream()
                 .map(IncrementalAlterConfigsHandler::toAlteration)
                 .toList();
-        alterer.alter(wishes, request.validateOnly(), context.scheduler())
-                .thenAccept(outcomes -> reply.accept(response(wishes, outcomes)));
+        alterer.alter(alterations, request.validateOnly(), context.scheduler())
+                .thenAccept(outcomes -> reply.accept(response(alterations, outcomes)));
     }
 
     private static ConfigAlteration toAlteration(AlterConfigsResource resource) {
@@ -43,14 +43,15 @@ public final class IncrementalAlterConfigsHandler
                         .toList());
     }
 
-    private static IncrementalAlterConfigsResponse response(List<ConfigAlteration> wishes, List<Outcome> outcomes) {
-        List<AlterConfigsResourceResponse> responses = new ArrayList<>(wishes.size());
-        for (int i = 0; i < wishes.size(); i++) {
+    private static IncrementalAlterConfigsResponse response(
+            List<ConfigAlteration> alterations, List<Outcome> outcomes) {
+        List<AlterConfigsResourceResponse> responses = new ArrayList<>(alterations.size());
+        for (int i = 0; i < alterations.size(); i++) {
             responses.add(new AlterConfigsResourceResponse()
                     .setErrorCode(outcomes.get(i).error().code())
                     .setErrorMessage(outcomes.get(i).message())
-                    .setResourceType(wishes.get(i).type())
-                    .setResourceName(wishes.get(i).name()));
+                    .setResourceType(alterations.get(i).type())
+                    .setResourceName(alterations.get(i).name()));
         }
         return new IncrementalAlterConfigsResponse().setResponses(responses);
     }

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * ListConfigResources, versions 0 and 1 (KIP-1142): what there is that has settings. Version 0 asks for subscriptions of client
- * metrics alone, and there are none.
+ * ListConfigResources, versions 0 and 1 (KIP-1142): lists the resources that have settings. Version 0 lists only client
+ * metrics subscriptions, and there are none.
  */
 public final class ListConfigResourcesHandler
         implements ApiHandler<ListConfigResourcesRequest, ListConfigResourcesResponse> {
@@ -60,7 +60,7 @@ public final class ListConfigResourcesHandler
         reply.accept(new ListConfigResourcesResponse().setConfigResources(resources));
     }
 
-    /** Of groups and client metrics Kafka lists those that have settings, which none has here. */
+    /** Kafka lists only groups and subscriptions that have settings. Here, none has any. */
     private static Stream<String> names(byte type, MetadataImage now, String listener) {
         return switch (type) {
             case ResourceTypes.TOPIC ->

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Changes levels of loggers as a request wants it: all that it names, or none. */
+/** Changes the levels of the loggers in a request, either all of them or none. */
 final class LogLevelAlterer {
 
     private static final List<String> LEVELS =
@@ -23,19 +23,19 @@ final class LogLevelAlterer {
         this.levels = levels;
     }
 
-    Outcome alter(ConfigAlteration wish, boolean validateOnly) {
-        Outcome refusal = checkNode(wish.name());
-        if (refusal == null) {
+    Outcome alter(ConfigAlteration alteration, boolean validateOnly) {
+        Outcome rejection = checkNode(alteration.name());
+        if (rejection == null) {
             Set<String> known = levels.effectiveLevels().keySet();
-            for (ConfigOp op : wish.ops()) {
-                refusal = refusal != null ? refusal : check(op, known);
+            for (ConfigOp op : alteration.ops()) {
+                rejection = rejection != null ? rejection : check(op, known);
             }
         }
-        if (refusal != null) {
-            return refusal;
+        if (rejection != null) {
+            return rejection;
         }
         if (!validateOnly) {
-            wish.ops().forEach(this::apply);
+            alteration.ops().forEach(this::apply);
         }
         return Outcome.DONE;
     }

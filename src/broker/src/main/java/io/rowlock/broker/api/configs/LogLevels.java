@@ -5,7 +5,7 @@ import java.util.Map;
 /** The levels of this process's loggers, which Kafka's BROKER_LOGGER resources show and change (KIP-412). Thread-safe. */
 public interface LogLevels {
 
-    /** How Kafka calls the logger that all others inherit from. */
+    /** Kafka's name for the root logger. */
     String ROOT = "root";
 
     /** Kafka's levels. */
@@ -18,12 +18,12 @@ public interface LogLevels {
         TRACE
     }
 
-    /** Every logger there is at this moment, with the level in force. */
+    /** Returns every current logger with its effective level. */
     Map<String, Level> effectiveLevels();
 
-    /** Gives a logger a level of its own, until the process ends. */
+    /** Sets a logger's level until the process exits. */
     void set(String logger, Level level);
 
-    /** Takes a logger's own level away, so that it has its parent's. */
+    /** Removes a logger's own level, so that it inherits its parent's. */
     void unset(String logger);
 }

@@ -42,7 +42,7 @@ public final class NodeDescription {
         return id;
     }
 
-    /** @param registration null while the metadata does not show this node */
+    /** @param registration null while this node is not in the metadata */
     List<SettingValue> values(@Nullable NodeInfo registration) {
         Map<String, Endpoint> advertised = registration == null ? Map.of() : registration.endpoints();
         String peer = peerListener;

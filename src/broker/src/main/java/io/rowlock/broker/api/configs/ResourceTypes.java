@@ -1,6 +1,6 @@
 package io.rowlock.broker.api.configs;
 
-/** Kafka's codes of what has settings. */
+/** Kafka's codes for config resource types. */
 final class ResourceTypes {
 
     static final byte TOPIC = 2;

@@ -1,4 +1,4 @@
-/** What clients ask about settings, and have changed. */
+/** Handlers that describe and alter topic settings, broker settings and log levels. */
 @NullMarked
 package io.rowlock.broker.api.configs;
 

@@ -12,17 +12,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition that a client fetches: what it asked for, and what it was last told. Confined to the event loop of the
- * client's connection, but for {@link #changed}.
+ * One partition of a fetch or fetch session: the requested position, and the offsets that were last sent. Confined to
+ * the connection's event loop, except for the listener callback.
  */
 final class CachedPartition implements PartitionListener {
 
-    /** What happened to the partition since it was last looked at. */
+    /** The most urgent change since the last check. */
     private enum Change {
         NONE,
-        /** Something that can wait for the next answer. */
+        /** A change that can wait for the next response. */
         MINOR,
-        /** Something that whoever fetches waits for. */
+        /** A change that completes a delayed fetch. */
         AWAITED
     }
 
@@ -43,23 +43,23 @@ final class CachedPartition implements PartitionListener {
     private long sentLogStart = -1;
     private boolean isPaused;
     private boolean byName;
-    /** Confined to the partition's owner: the end of the log when it last told of a change. */
+    /** The log end offset at the last notification. Confined to the partition's owner thread. */
     private long seenEnd = -1;
 
     /** @param topicId zero where the client names topics; {@code topicName} is empty where it gives ids */
-    CachedPartition(FetchPartitionSet interest, UUID topicId, String topicName, int index) {
-        this.partitionSet = interest;
+    CachedPartition(FetchPartitionSet partitionSet, UUID topicId, String topicName, int index) {
+        this.partitionSet = partitionSet;
         this.topicId = topicId;
         this.topicName = topicName;
         this.index = index;
     }
 
-    void update(FetchPartition asked) {
-        fetchOffset = asked.fetchOffset();
-        maxBytes = asked.partitionMaxBytes();
-        // Here, unlike elsewhere, Kafka takes any negative number for "none".
-        currentLeaderEpoch = Math.max(-1, asked.currentLeaderEpoch());
-        lastFetchedEpoch = asked.lastFetchedEpoch();
+    void update(FetchPartition requested) {
+        fetchOffset = requested.fetchOffset();
+        maxBytes = requested.partitionMaxBytes();
+        // In Fetch, unlike in other APIs, Kafka treats any negative epoch as absent.
+        currentLeaderEpoch = Math.max(-1, requested.currentLeaderEpoch());
+        lastFetchedEpoch = requested.lastFetchedEpoch();
     }
 
     /** Marks a target of a request version without topic ids. Its name may be empty, so the name does not show this. */
@@ -67,7 +67,7 @@ final class CachedPartition implements PartitionListener {
         byName = true;
     }
 
-    /** Looks the partition up, again where it was deleted meanwhile, and subscribes to it. */
+    /** Looks up the partition and subscribes to it. Repeats the lookup if the partition was deleted. */
     void resolve(ReplicaManager partitions) {
         Partition known = partition;
         if (known != null && !known.view().status().isTerminal()) {
@@ -97,7 +97,7 @@ final class CachedPartition implements PartitionListener {
         }
     }
 
-    /** Consumers wait for whatever they are told of; replicas for what was written, and like to hear of the rest. */
+    /** Every notification wakes a consumer. Only an append or a closed log wakes a follower. */
     @Override
     public void changed(Partition changed) {
         boolean awaited = true;
@@ -125,7 +125,7 @@ final class CachedPartition implements PartitionListener {
         change.set(Change.NONE);
     }
 
-    /** Has it looked at no more until it is asked for anew. */
+    /** Skips the partition until the client requests it again. */
     void pause() {
         isPaused = true;
     }
@@ -180,7 +180,7 @@ final class CachedPartition implements PartitionListener {
         return partition;
     }
 
-    /** Why there is no partition. */
+    /** The error of the failed partition lookup. */
     ErrorCode lookupError() {
         return lookupError;
     }

@@ -14,32 +14,32 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetches of one connection: its sessions, and what is under way. All end with the connection, so no other reaches its
- * sessions and none outlives its client. Confined to the connection's event loop.
+ * The fetch sessions and delayed fetches of one connection. They end with the connection, and no other connection can
+ * use them. Confined to the connection's event loop.
  */
 final class ConnectionFetches {
 
-    /** A client has one per broker; the rest is for those that start anew without ending the old one. */
+    /** A client needs 1 per broker. The others are for clients that start a session without closing the old one. */
     private static final int SESSIONS_MAX = 4;
 
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
     private final Set<DelayedFetch> delayed = new HashSet<>();
-    /** A replica asks again before it is answered, so that what it acknowledges need not wait, but not again and again. */
+    /** A follower pipelines fetches, so that its acknowledgements need not wait. This limits the pipeline. */
     private static final int QUEUED_MAX = 4;
 
     private final FetchSessionQuota slots;
     private final RandomSource random;
-    private final FetcherKind audience;
-    /** Fetches in their order, the first of which is under way. */
+    private final FetcherKind fetcherKind;
+    /** Fetches in arrival order. The first one is running. */
     private final Deque<Runnable> queued = new ArrayDeque<>();
 
-    /** Of the replica at the other end, if it is one. */
+    /** The session of the follower on this connection, if any. */
     private @Nullable FollowerSession follower;
 
-    ConnectionFetches(FetchSessionQuota slots, RandomSource random, FetcherKind audience) {
+    ConnectionFetches(FetchSessionQuota slots, RandomSource random, FetcherKind fetcherKind) {
         this.slots = slots;
         this.random = random;
-        this.audience = audience;
+        this.fetcherKind = fetcherKind;
     }
 
     @Nullable
@@ -47,7 +47,7 @@ final class ConnectionFetches {
         return sessions.get(id);
     }
 
-    /** The session of a replica's request, which counts as its newest sign of life. */
+    /** Returns the follower's session, and records the time of this fetch in it. */
     FollowerSession follower(FetchRequest request, long nowNanos) {
         ReplicaState replica = request.replicaState();
         FollowerSession known = follower;
@@ -62,7 +62,7 @@ final class ConnectionFetches {
         return fresh;
     }
 
-    /** Starts a session, ending the connection's oldest if it has too many; null if the node has too many. */
+    /** Starts a session, and evicts the connection's oldest at its limit. Returns null at the node's limit. */
     @Nullable
     FetchSession startSession(boolean byTopicId) {
         if (sessions.size() == SESSIONS_MAX) {
@@ -75,7 +75,7 @@ final class ConnectionFetches {
         do {
             id = 1 + random.nextInt(Integer.MAX_VALUE - 1);
         } while (sessions.containsKey(id));
-        FetchSession session = new FetchSession(id, byTopicId, new FetchPartitionSet(slots, audience));
+        FetchSession session = new FetchSession(id, byTopicId, new FetchPartitionSet(slots, fetcherKind));
         sessions.put(id, session);
         return session;
     }
@@ -89,14 +89,14 @@ final class ConnectionFetches {
     }
 
     /**
-     * Starts a fetch once those before it are answered, which wait for nothing more; {@link #startNext} must follow when it is
-     * answered.
+     * Starts a fetch after the earlier ones, which stop waiting for records. Call {@link #startNext} after its
+     * response.
      *
-     * @throws IllegalStateException if too many wait
+     * @throws IllegalStateException if the queue is full
      */
     void enqueue(Runnable fetch) {
         if (queued.size() == QUEUED_MAX) {
-            throw new IllegalStateException("a replica has more than " + QUEUED_MAX + " fetches under way");
+            throw new IllegalStateException("a replica has more than " + QUEUED_MAX + " fetches in flight");
         }
         queued.add(fetch);
         if (queued.size() == 1) {
@@ -130,7 +130,7 @@ final class ConnectionFetches {
         delayed.remove(fetch);
     }
 
-    /** The connection is gone. */
+    /** Called when the connection has closed. */
     void close() {
         List.copyOf(delayed).forEach(DelayedFetch::cancel);
         delayed.clear();

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch under way: looks at what its client is interested in, again whenever something changes, until there is enough to
- * send or the time is up. Confined to the connection's event loop; only planning that may block moves to a reader thread,
- * and nothing else happens to the fetch meanwhile.
+ * A fetch that waits for data. It checks its partitions on each change, until it has enough data or times out. Confined
+ * to the connection's event loop. Only planning that may block runs on a reader thread, and the fetch does nothing else
+ * meanwhile.
  */
 final class DelayedFetch {
 
@@ -30,18 +30,18 @@ final class DelayedFetch {
     private boolean planning;
     private boolean done;
 
-    /** @param completion gets the plan to send, once, on the event loop */
+    /** @param completion receives the plan to send, once, on the event loop */
     DelayedFetch(
             RequestContext context,
             ConnectionFetches fetches,
-            FetchPartitionSet interest,
+            FetchPartitionSet partitionSet,
             FetchLimits limits,
             ReplicaManager partitions,
             Executor readers,
             Consumer<FetchPlan> completion) {
         this.context = context;
         this.fetches = fetches;
-        this.partitionSet = interest;
+        this.partitionSet = partitionSet;
         this.limits = limits;
         this.partitions = partitions;
         this.readers = readers;
@@ -62,12 +62,12 @@ final class DelayedFetch {
         tryComplete();
     }
 
-    /** Waits for nothing any more: something newer was asked. */
+    /** Stops waiting, because a newer request has arrived. */
     void forceComplete() {
         expire();
     }
 
-    /** Any thread: something changed. */
+    /** Schedules a check after a change. Any thread. */
     private void wake() {
         if (checkQueued.compareAndSet(false, true)) {
             context.execute(this::tryComplete);
@@ -105,26 +105,26 @@ final class DelayedFetch {
         } else if (expired || plan.satisfies(limits) || hasAwaitedProgress(plan)) {
             finish(plan);
         } else {
-            plan.results().stream().filter(this::canWait).forEach(answer -> partitionSet.markIdle(answer.target()));
+            plan.results().stream().filter(this::canWait).forEach(result -> partitionSet.markIdle(result.target()));
             plan.release();
             context.markDelayed();
             partitionSet.awaitChange(this::wake);
         }
     }
 
-    /** Whether a replica that serves consumers does not know yet how much it may show them. */
+    /** Whether a follower that serves consumers lacks the current high watermark or log start offset. */
     private boolean hasAwaitedProgress(FetchPlan plan) {
         return partitionSet.fetcherKind() == FetcherKind.SERVING_REPLICAS
                 && plan.results().stream().anyMatch(DelayedFetch::hasUnsentOffsets);
     }
 
-    private static boolean hasUnsentOffsets(PartitionFetchResult answer) {
-        return !answer.target().wasSent(answer.highWatermark(), answer.logStartOffset());
+    private static boolean hasUnsentOffsets(PartitionFetchResult result) {
+        return !result.target().wasSent(result.highWatermark(), result.logStartOffset());
     }
 
-    /** A replica hears with the answer how far the others are, though nobody wakes for that alone. */
-    private boolean canWait(PartitionFetchResult answer) {
-        return answer.isIdle() && !(limits.forReplica() && hasUnsentOffsets(answer));
+    /** A new high watermark does not wake a follower, but must be in its next response. */
+    private boolean canWait(PartitionFetchResult result) {
+        return result.isIdle() && !(limits.forReplica() && hasUnsentOffsets(result));
     }
 
     private void finish(FetchPlan plan) {
@@ -133,7 +133,7 @@ final class DelayedFetch {
         completion.accept(plan);
     }
 
-    /** The connection is gone. */
+    /** Called when the connection has closed. */
     void cancel() {
         end();
         partitionSet.clear();

@@ -3,19 +3,19 @@ package io.rowlock.broker.api.fetch;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.epoch.EpochEnd;
 
-/** How the log of one that fetches compares with the leader's, by its offset and the epoch of its last record (KIP-595). */
+/** Compares a fetcher's log with the leader's, by its fetch offset and last fetched epoch (KIP-595). */
 sealed interface EpochDivergence {
 
-    /** Before that offset they hold the same, as far as both have it. */
+    /** The logs match below the fetch offset, as far as both have those records. */
     record Matches() implements EpochDivergence {}
 
-    /** They part at {@code end} at the latest. */
+    /** The logs diverge at or before {@code end}. */
     record Diverges(EpochEnd end) implements EpochDivergence {}
 
-    /** The leader's log has no such offset, or does not remember the epoch. */
+    /** The offset or the epoch is outside the leader's log. */
     record OutOfRange() implements EpochDivergence {}
 
-    /** @param lastFetchedEpoch -1 if whoever fetches has no record, or does not say */
+    /** @param lastFetchedEpoch -1 if the fetcher has no records, or did not send it */
     static EpochDivergence of(LogSnapshot leader, long fetchOffset, int lastFetchedEpoch) {
         if (fetchOffset < leader.startOffset()) {
             return new OutOfRange();

@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetch, versions 4 to 18, for clients: with incremental sessions (KIP-227) and long polls. Followers serve consumers that name
- * their rack, because leaders that send consumers away send only those (KIP-392); who names none and comes to a follower has an old picture of who
- * leads. Runs on the event loop.
+ * Fetch for clients, versions 4 to 18, with incremental sessions (KIP-227) and long polls. A follower serves only
+ * consumers that name their rack, because a leader redirects only those (KIP-392). Any other consumer on a follower has
+ * stale metadata. Runs on the event loop.
  */
 public final class FetchHandler implements ApiHandler<FetchRequest, FetchResponse> {
 
     private static final byte READ_COMMITTED = 1;
 
-    /** The first version in which a leader can send a consumer elsewhere. */
+    /** The first version in which a leader can redirect a consumer. */
     private static final int RACK_VERSION = 11;
 
     private final FetchSessionManager sessions;
@@ -31,12 +31,12 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     private final boolean nearestRead;
 
     /**
-     * @param readers runs what reads from disk and so may block
-     * @param maxBytes {@code fetch.max.bytes}: the most that one answer holds, whatever the client allows
-     * @param image the newest
+     * @param readers runs blocking disk reads
+     * @param maxBytes {@code fetch.max.bytes}: the limit for one response, even if the client allows more
+     * @param image supplies the latest metadata
      * @param nodeId this node
-     * @param nearestRead whether consumers are sent to a replica in their rack; those that other leaders sent here are served anyway,
-     *     since the nodes change the setting one after the other
+     * @param nearestRead whether to redirect consumers to a replica in their rack. Consumers that another leader
+     *     redirected here are always served, because nodes change this setting one at a time
      */
     public FetchHandler(
             ReplicaManager partitions,
@@ -56,7 +56,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     @Override
     public void handle(RequestContext context, FetchRequest request, Consumer<FetchResponse> reply) {
         if (request.replicaId() >= 0 || request.replicaState().replicaId() >= 0) {
-            // Only a peer may say that it is a replica, and this is no listener for peers.
+            // Replica fetches are allowed only on the peer listener.
             reply.accept(FetchSessionManager.failed(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
             return;
         }

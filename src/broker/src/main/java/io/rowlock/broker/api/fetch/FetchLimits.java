@@ -5,14 +5,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fetch may take and must at least bring.
+ * The size limits and the visibility of one fetch.
  *
- * @param minBytes from 0 to {@code maxBytes}: wait until there is so much, or the time is up
- * @param maxBytes for the whole answer; the first batch is sent even if it is larger (KIP-74), but to a replica that leaves no
- *     room at all
- * @param visibility how far it sees
- * @param throttled of which partitions a replica gets no records for now, because it copies fast enough
- * @param replicaSelector where a consumer is that may read from followers; null where only the leader serves
+ * @param minBytes from 0 to {@code maxBytes}: the fetch waits for this many bytes, or until it times out
+ * @param maxBytes for the whole response. The first batch is sent even if it is larger (KIP-74), unless a follower
+ *     allows 0 bytes
+ * @param visibility up to which offset the client may read
+ * @param throttled the partitions for which the follower has exceeded its replication quota
+ * @param replicaSelector set for a consumer that may read from followers; null if only the leader serves it
  */
 record FetchLimits(
         int minBytes,
@@ -25,7 +25,7 @@ record FetchLimits(
         return visibility == FetchVisibility.REPLICA;
     }
 
-    /** For what is told of a partition for which there is no room. */
+    /** The limits for a partition that no longer fits into the response. */
     FetchLimits withoutRecords() {
         return new FetchLimits(0, 0, visibility, throttled, replicaSelector);
     }

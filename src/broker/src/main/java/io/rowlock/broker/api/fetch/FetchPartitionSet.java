@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions that one client fetches, and which of them are worth looking at: those asked anew, those that had
- * something to send when last looked at, and those that changed since. Confined to the event loop of the client's
- * connection, but for {@link #onChanged} and {@link #wake}.
+ * The partitions that one client fetches, and the subset that needs a check. A partition needs one if it was just
+ * requested, had data at its last check, or has changed since. Confined to the connection's event loop, except for
+ * {@link #onChanged} and {@link #wake}.
  */
 final class FetchPartitionSet {
 
@@ -23,27 +23,27 @@ final class FetchPartitionSet {
     private final FetchSessionQuota slots;
     private final FetcherKind fetcherKind;
     private final Map<Key, CachedPartition> targets = new LinkedHashMap<>();
-    /** Worth looking at, in the order in which they are served: what was sent goes to the end. */
+    /** The partitions to check, in serving order. A partition that was sent moves to the end. */
     private final LinkedHashSet<CachedPartition> pending = new LinkedHashSet<>();
 
     private final Queue<CachedPartition> notifications = new ConcurrentLinkedQueue<>();
-    /** Whether there is a notification for which a waiting fetch is to be looked at. */
+    /** Whether a queued notification must wake a delayed fetch. */
     private volatile boolean waking;
 
     private volatile @Nullable Runnable waiter;
 
-    /** Of a consumer. */
+    /** Creates a set for a consumer. */
     FetchPartitionSet(FetchSessionQuota slots) {
         this(slots, FetcherKind.CONSUMERS);
     }
 
     /**
-     * @param slots where each partition that is noted counts
-     * @param audience who fetches
+     * @param slots the quota that each partition counts against
+     * @param fetcherKind the kind of client
      */
-    FetchPartitionSet(FetchSessionQuota slots, FetcherKind audience) {
+    FetchPartitionSet(FetchSessionQuota slots, FetcherKind fetcherKind) {
         this.slots = slots;
-        this.fetcherKind = audience;
+        this.fetcherKind = fetcherKind;
     }
 
     FetcherKind fetcherKind() {
@@ -86,7 +86,7 @@ final class FetchPartitionSet {
         return targets.values();
     }
 
-    /** What to look at now. */
+    /** Returns the partitions to check now. */
     List<CachedPartition> pending() {
         waking = false;
         for (CachedPartition changed = notifications.poll(); changed != null; changed = notifications.poll()) {
@@ -98,24 +98,24 @@ final class FetchPartitionSet {
         return new ArrayList<>(pending);
     }
 
-    /** Looked at, and nothing to send until it changes. */
+    /** Skips the partition until it changes. */
     void markIdle(CachedPartition target) {
         pending.remove(target);
     }
 
-    /** Not to be looked at, whatever happens to it, until it is {@link #add wanted} anew. */
+    /** Skips the partition, even if it changes, until it is {@linkplain #add requested} again. */
     void pause(CachedPartition target) {
         target.pause();
         pending.remove(target);
     }
 
-    /** Sent: it is looked at again, after the others. */
+    /** Checks the partition again after all others. */
     void moveToEnd(CachedPartition target) {
         pending.remove(target);
         pending.add(target);
     }
 
-    /** Has {@code wake} called, from any thread and perhaps several times, when something changes; null for nobody. */
+    /** Sets the callback for changes, or clears it with null. It may run several times, on any thread. */
     void awaitChange(@Nullable Runnable wake) {
         waiter = wake;
         if (wake != null && waking) {
@@ -123,12 +123,12 @@ final class FetchPartitionSet {
         }
     }
 
-    /** Any thread: it has something new, which is worth telling the next time that there is an answer. */
+    /** Queues a change for the next response. Any thread. */
     void onChanged(CachedPartition target) {
         notifications.add(target);
     }
 
-    /** Any thread: a notification came for which nobody should wait. */
+    /** Wakes the delayed fetch, if there is one. Any thread. */
     void wake() {
         waking = true;
         Runnable wake = waiter;

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fetch would send right now, within its limits. Planning looks offsets up and takes references on files; it moves
- * no record. Where {@link #needsDisk} says so it may block, and belongs on a reader thread.
+ * The data that a fetch would return now, within its limits. Planning looks up offsets and takes references on files,
+ * but copies no records. If {@link #needsDisk} is true, it may block and must run on a reader thread.
  */
 final class FetchPlan {
 
@@ -28,7 +28,7 @@ final class FetchPlan {
 
     private FetchPlan() {}
 
-    /** Whether planning for these targets may have to read what is no longer in memory. */
+    /** Whether planning may have to read data that is no longer in the page cache. */
     static boolean needsDisk(List<CachedPartition> targets, FetchLimits limits) {
         for (CachedPartition target : targets) {
             Partition partition = target.partition();
@@ -56,14 +56,14 @@ final class FetchPlan {
         return plan;
     }
 
-    private void add(PartitionFetchResult answer) {
-        results.add(answer);
-        bytes += answer.bytes();
-        urgent |= answer.isUrgent();
-        available += answer.availableBytes();
+    private void add(PartitionFetchResult result) {
+        results.add(result);
+        bytes += result.bytes();
+        urgent |= result.isUrgent();
+        available += result.availableBytes();
     }
 
-    /** What to tell about a partition for which there is no room. */
+    /** The result for a partition that no longer fits into the response. */
     static PartitionFetchResult withoutRecords(CachedPartition target, FetchLimits limits) {
         return planPartition(target, limits.withoutRecords(), 1);
     }
@@ -87,29 +87,29 @@ final class FetchPlan {
             return PartitionFetchResult.failed(target, error);
         }
         LogSnapshot log = view.openLog();
-        int nearer = preferredReadReplica(target, partition, view, limits);
-        if (nearer != ReadReplicaSelector.NONE) {
-            return found(target, view, log, null, null, false, nearer);
+        int preferred = preferredReadReplica(target, partition, view, limits);
+        if (preferred != ReadReplicaSelector.NONE) {
+            return found(target, view, log, null, null, false, preferred);
         }
-        EpochDivergence agreement = EpochDivergence.of(log, target.fetchOffset(), target.lastFetchedEpoch());
-        if (agreement instanceof EpochDivergence.OutOfRange) {
+        EpochDivergence divergence = EpochDivergence.of(log, target.fetchOffset(), target.lastFetchedEpoch());
+        if (divergence instanceof EpochDivergence.OutOfRange) {
             return outOfRange(target, view, log, limits);
         }
-        return agreement instanceof EpochDivergence.Diverges diverges
+        return divergence instanceof EpochDivergence.Diverges diverges
                 ? found(target, view, log, diverges.end(), null, false, ReadReplicaSelector.NONE)
                 : read(target, partition, view, limits, taken);
     }
 
-    /** Only a leader sends consumers elsewhere, and only for what followers have, which is all below the high watermark. */
+    /** Only a leader redirects consumers, and only up to the high watermark, which in-sync followers have. */
     private static int preferredReadReplica(
             CachedPartition target, Partition partition, PartitionView view, FetchLimits limits) {
-        ReadReplicaSelector place = limits.replicaSelector();
-        return place != null && view.status() == Status.LEADING && target.fetchOffset() <= view.highWatermark()
-                ? place.preferredReadReplica(partition, target.fetchOffset())
+        ReadReplicaSelector selector = limits.replicaSelector();
+        return selector != null && view.status() == Status.LEADING && target.fetchOffset() <= view.highWatermark()
+                ? selector.preferredReadReplica(partition, target.fetchOffset())
                 : ReadReplicaSelector.NONE;
     }
 
-    /** A consumer may leave open which epoch it means; a replica follows one. */
+    /** A consumer may omit the leader epoch. A follower must send it. */
     private static ErrorCode checkReplica(PartitionView view, CachedPartition target, FetchLimits limits) {
         int epoch = target.currentLeaderEpoch();
         ErrorCode error = limits.replicaSelector() == null ? view.checkLeader(epoch) : view.checkReplica(epoch);
@@ -117,7 +117,7 @@ final class FetchPlan {
         return error == ErrorCode.NONE && leftOpen ? ErrorCode.FENCED_LEADER_EPOCH : error;
     }
 
-    /** A replica is told with it where to start over. */
+    /** A follower also receives the offsets that it needs to reset its log. */
     private static PartitionFetchResult outOfRange(
             CachedPartition target, PartitionView view, LogSnapshot log, FetchLimits limits) {
         return limits.forReplica()
@@ -165,7 +165,7 @@ final class FetchPlan {
             CachedPartition target, Partition partition, FetchLimits limits, Exception cause) {
         ErrorCode now = checkReplica(partition.view(), target, limits);
         if (now != ErrorCode.NONE) {
-            // Its files were taken away under the reader.
+            // The leadership changed or the log was closed during the read.
             return PartitionFetchResult.failed(target, now);
         }
         LOG.log(System.Logger.Level.ERROR, "Cannot read partition " + partition, cause);
@@ -179,7 +179,7 @@ final class FetchPlan {
             @Nullable EpochEnd diverging,
             @Nullable FetchSlice slice,
             boolean crowdedOut,
-            int nearerReplica) {
+            int preferredReadReplica) {
         return new PartitionFetchResult(
                 target,
                 ErrorCode.NONE,
@@ -189,7 +189,7 @@ final class FetchPlan {
                 diverging,
                 slice,
                 crowdedOut,
-                nearerReplica);
+                preferredReadReplica);
     }
 
     List<PartitionFetchResult> results() {
@@ -197,39 +197,39 @@ final class FetchPlan {
     }
 
     /**
-     * Whether there is a reason to answer now and not to wait for more. An answer holds whole batches of one segment of each partition,
-     * which may be less than a client asks for whatever there is: so what there is counts, as in Apache Kafka.
+     * Whether to respond now. As in Kafka, the available bytes count, not the returned ones. A response has only whole
+     * batches of one segment per partition, so it might never reach the minimum.
      */
     boolean satisfies(FetchLimits limits) {
         return urgent || available >= limits.minBytes();
     }
 
     /**
-     * The same plan with what is no longer in memory brought back there, so that sending it does not block an event loop. Of a
-     * partition that cannot be read it tells the error: sending would meet it in the middle of the answer, and end the
-     * connection for all partitions. Takes the place of this plan.
+     * Loads cold data into the page cache, so that sending it does not block an event loop. An unreadable partition
+     * gets an error here. A failure during the send would close the connection for all partitions. The result replaces
+     * this plan.
      */
     FetchPlan prefetched(FetchLimits limits) {
         FetchPlan warm = new FetchPlan();
-        results.forEach(answer -> warm.add(prefetched(answer, limits)));
+        results.forEach(result -> warm.add(prefetched(result, limits)));
         return warm;
     }
 
-    private static PartitionFetchResult prefetched(PartitionFetchResult answer, FetchLimits limits) {
-        Partition partition = answer.target().partition();
-        if (partition == null || answer.slice() == null || answer.slice().hot()) {
-            return answer;
+    private static PartitionFetchResult prefetched(PartitionFetchResult result, FetchLimits limits) {
+        Partition partition = result.target().partition();
+        if (partition == null || result.slice() == null || result.slice().hot()) {
+            return result;
         }
         try {
-            answer.slice().records().readAhead();
-            return answer;
+            result.slice().records().readAhead();
+            return result;
         } catch (IOException | RuntimeException e) {
-            answer.release();
-            return unreadable(answer.target(), partition, limits, e);
+            result.release();
+            return unreadable(result.target(), partition, limits, e);
         }
     }
 
-    /** Gives back the references that the plan holds. */
+    /** Releases the plan's file references. */
     void release() {
         results.forEach(PartitionFetchResult::release);
     }

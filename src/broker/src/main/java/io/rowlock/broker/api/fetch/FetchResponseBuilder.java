@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a plan into the response, and notes what the client was told. */
+/** Builds a Fetch response from a {@link FetchPlan}, and records in the session which offsets were sent. */
 final class FetchResponseBuilder {
 
-    /** How a response says that it belongs to no session. */
+    /** The session id of a response without a session. */
     static final int NO_SESSION = 0;
 
     private final List<FetchableTopicResponse> topics = new ArrayList<>();
@@ -29,53 +29,54 @@ final class FetchResponseBuilder {
         this.limits = limits;
     }
 
-    /** Every partition of interest, also one for which there was no room or nothing new. */
-    static FetchResponse full(int sessionId, FetchLimits limits, FetchPartitionSet interest, FetchPlan plan) {
-        FetchResponseBuilder answers = new FetchResponseBuilder(limits);
-        Set<CachedPartition> unanswered = new LinkedHashSet<>(interest.all());
-        for (PartitionFetchResult answer : plan.results()) {
-            unanswered.remove(answer.target());
-            answers.add(answer);
-            answers.recordSent(interest, answer);
+    /** Builds a full response, including partitions without new records or without room. */
+    static FetchResponse full(int sessionId, FetchLimits limits, FetchPartitionSet partitionSet, FetchPlan plan) {
+        FetchResponseBuilder builder = new FetchResponseBuilder(limits);
+        Set<CachedPartition> remaining = new LinkedHashSet<>(partitionSet.all());
+        for (PartitionFetchResult result : plan.results()) {
+            remaining.remove(result.target());
+            builder.add(result);
+            builder.recordSent(partitionSet, result);
         }
-        for (CachedPartition target : unanswered) {
-            PartitionFetchResult answer = FetchPlan.withoutRecords(target, limits);
-            answers.add(answer);
-            target.recordSent(answer.highWatermark(), answer.logStartOffset());
+        for (CachedPartition target : remaining) {
+            PartitionFetchResult result = FetchPlan.withoutRecords(target, limits);
+            builder.add(result);
+            target.recordSent(result.highWatermark(), result.logStartOffset());
         }
-        return answers.response(sessionId);
+        return builder.response(sessionId);
     }
 
-    /** Only what the client does not know yet. */
-    static FetchResponse incremental(int sessionId, FetchLimits limits, FetchPartitionSet interest, FetchPlan plan) {
-        FetchResponseBuilder answers = new FetchResponseBuilder(limits);
-        for (PartitionFetchResult answer : plan.results()) {
-            boolean news = answer.isUrgent()
-                    || answer.bytes() > 0
-                    || !answer.target().wasSent(answer.highWatermark(), answer.logStartOffset());
+    /** Builds an incremental response with only the partitions that changed. */
+    static FetchResponse incremental(
+            int sessionId, FetchLimits limits, FetchPartitionSet partitionSet, FetchPlan plan) {
+        FetchResponseBuilder builder = new FetchResponseBuilder(limits);
+        for (PartitionFetchResult result : plan.results()) {
+            boolean news = result.isUrgent()
+                    || result.bytes() > 0
+                    || !result.target().wasSent(result.highWatermark(), result.logStartOffset());
             if (news) {
-                answers.add(answer);
+                builder.add(result);
             }
-            answers.recordSent(interest, answer);
+            builder.recordSent(partitionSet, result);
         }
-        return answers.response(sessionId);
+        return builder.response(sessionId);
     }
 
-    private void recordSent(FetchPartitionSet interest, PartitionFetchResult answer) {
-        CachedPartition target = answer.target();
-        target.recordSent(answer.highWatermark(), answer.logStartOffset());
-        if (limits.forReplica() && answer.changesFetchPosition()) {
-            // Until it says where it is now, nothing else would be of use to it.
-            interest.pause(target);
-        } else if (answer.isIdle()) {
-            interest.markIdle(target);
-        } else if (!answer.noRoom()) {
-            interest.moveToEnd(target);
+    private void recordSent(FetchPartitionSet partitionSet, PartitionFetchResult result) {
+        CachedPartition target = result.target();
+        target.recordSent(result.highWatermark(), result.logStartOffset());
+        if (limits.forReplica() && result.changesFetchPosition()) {
+            // Skip the partition until the follower sends its new fetch offset.
+            partitionSet.pause(target);
+        } else if (result.isIdle()) {
+            partitionSet.markIdle(target);
+        } else if (!result.noRoom()) {
+            partitionSet.moveToEnd(target);
         }
     }
 
-    private void add(PartitionFetchResult answer) {
-        CachedPartition target = answer.target();
+    private void add(PartitionFetchResult result) {
+        CachedPartition target = result.target();
         FetchableTopicResponse topic = current;
         if (topic == null
                 || !topic.topicId().equals(target.topicId())
@@ -84,13 +85,13 @@ final class FetchResponseBuilder {
             topics.add(topic);
             current = topic;
         }
-        topic.partitions().add(data(answer));
-        count(answer);
+        topic.partitions().add(data(result));
+        count(result);
     }
 
-    private void count(PartitionFetchResult answer) {
-        int bytes = answer.bytes();
-        Partition partition = answer.target().partition();
+    private void count(PartitionFetchResult result) {
+        int bytes = result.bytes();
+        Partition partition = result.target().partition();
         if (bytes == 0 || partition == null) {
             return;
         }
@@ -101,7 +102,10 @@ final class FetchResponseBuilder {
         }
     }
 
-    /** An empty list says that nobody aborted anything, null that nobody looked; Kafka says the former where it knows no partition, too. */
+    /**
+     * An empty list means that no transaction was aborted, and null that this was not checked. Kafka also returns an
+     * empty list for an unknown partition.
+     */
     private boolean hasEmptyAbortedList(ErrorCode error) {
         return switch (error) {
             case NONE -> limits.visibility() == FetchVisibility.COMMITTED_CONSUMER;
@@ -110,22 +114,22 @@ final class FetchResponseBuilder {
         };
     }
 
-    private PartitionData data(PartitionFetchResult answer) {
+    private PartitionData data(PartitionFetchResult result) {
         Records records =
-                answer.slice() == null ? BufferRecords.EMPTY : answer.slice().records();
+                result.slice() == null ? BufferRecords.EMPTY : result.slice().records();
         PartitionData data = new PartitionData()
-                .setPartitionIndex(answer.target().index())
-                .setErrorCode(answer.error().code())
-                .setHighWatermark(answer.highWatermark())
-                .setLastStableOffset(answer.lastStableOffset())
-                .setLogStartOffset(answer.logStartOffset())
-                .setAbortedTransactions(hasEmptyAbortedList(answer.error()) ? List.of() : null)
-                .setPreferredReadReplica(answer.preferredReadReplica())
+                .setPartitionIndex(result.target().index())
+                .setErrorCode(result.error().code())
+                .setHighWatermark(result.highWatermark())
+                .setLastStableOffset(result.lastStableOffset())
+                .setLogStartOffset(result.logStartOffset())
+                .setAbortedTransactions(hasEmptyAbortedList(result.error()) ? List.of() : null)
+                .setPreferredReadReplica(result.preferredReadReplica())
                 .setRecords(records);
-        if (answer.diverging() != null) {
+        if (result.diverging() != null) {
             data.setDivergingEpoch(new EpochEndOffset()
-                    .setEpoch(answer.diverging().epoch())
-                    .setEndOffset(answer.diverging().endOffset()));
+                    .setEpoch(result.diverging().epoch())
+                    .setEndOffset(result.diverging().endOffset()));
         }
         return data;
     }

@@ -1,8 +1,8 @@
 package io.rowlock.broker.api.fetch;
 
 /**
- * An incremental fetch session (KIP-227): the partitions a client follows, and the epoch that tells a request that was lost
- * from one that was repeated. Confined to the event loop of its connection.
+ * An incremental fetch session (KIP-227): a client's partitions, and the epoch that detects lost and repeated requests.
+ * Confined to the connection's event loop.
  */
 final class FetchSession {
 
@@ -13,10 +13,10 @@ final class FetchSession {
 
     /**
      * @param byTopicId whether the client names topics by id, which may not change within a session
-     * @param interest of no partition yet
+     * @param partitionSet an empty set
      */
-    FetchSession(int id, boolean byTopicId, FetchPartitionSet interest) {
-        this.partitions = interest;
+    FetchSession(int id, boolean byTopicId, FetchPartitionSet partitionSet) {
+        this.partitions = partitionSet;
         this.id = id;
         this.byTopicId = byTopicId;
     }

@@ -16,13 +16,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches with and without a session (KIP-227), whoever asks. Runs on the event loop of the connection. */
+/**
+ * Runs the fetches of consumers or followers, with or without a session (KIP-227). Runs on the connection's event loop.
+ */
 final class FetchSessionManager {
 
     private static final int TOPIC_ID_VERSION = 13;
     private static final int EPOCH_OF_NEW_SESSION = 0;
     static final int EPOCH_WITHOUT_SESSION = -1;
-    /** A session that names more partitions than this is ended: partitions that do not exist cost memory too. */
+    /** A session with more partitions is closed. Unknown partitions count too, because they also use memory. */
     private static final int SESSION_PARTITIONS_MAX = 200_000;
 
     private final ReplicaManager partitions;
@@ -33,9 +35,9 @@ final class FetchSessionManager {
     private final FetcherKind fetcherKind;
 
     /**
-     * @param readers runs what reads from disk and so may block
-     * @param maxBytes the most that one answer holds, whatever a request allows
-     * @param audience who fetches
+     * @param readers runs blocking disk reads
+     * @param maxBytes the limit for one response, even if the request allows more
+     * @param fetcherKind the kind of client
      */
     FetchSessionManager(
             ReplicaManager partitions,
@@ -43,13 +45,13 @@ final class FetchSessionManager {
             RandomSource random,
             FetchSessionQuota slots,
             int maxBytes,
-            FetcherKind audience) {
+            FetcherKind fetcherKind) {
         this.partitions = partitions;
         this.readers = readers;
         this.random = random;
         this.slots = slots;
         this.maxBytes = maxBytes;
-        this.fetcherKind = audience;
+        this.fetcherKind = fetcherKind;
     }
 
     ConnectionFetches of(RequestContext context) {
@@ -61,22 +63,22 @@ final class FetchSessionManager {
     }
 
     /**
-     * @param held see {@link FetchLimits}
-     * @param place of a consumer that may read from followers, or null
-     * @param reply gets the answer on the event loop, unless the connection closes before
+     * @param throttled see {@link FetchLimits}
+     * @param replicaSelector set for a consumer that may read from followers, otherwise null
+     * @param reply receives the response on the event loop, unless the connection closes first
      */
     void handle(
             RequestContext context,
             FetchRequest request,
             FetchVisibility reader,
-            Predicate<Partition> held,
-            @Nullable ReadReplicaSelector place,
+            Predicate<Partition> throttled,
+            @Nullable ReadReplicaSelector replicaSelector,
             ConnectionFetches fetches,
             Consumer<FetchResponse> reply) {
         boolean byTopicId = context.apiVersion() >= TOPIC_ID_VERSION;
         int most = Math.min(request.maxBytes(), maxBytes);
-        FetchLimits limits =
-                new FetchLimits(Math.max(0, Math.min(request.minBytes(), most)), most, reader, held, place);
+        FetchLimits limits = new FetchLimits(
+                Math.max(0, Math.min(request.minBytes(), most)), most, reader, throttled, replicaSelector);
         switch (request.sessionEpoch()) {
             case EPOCH_OF_NEW_SESSION -> startSession(context, request, limits, fetches, byTopicId, reply);
             case EPOCH_WITHOUT_SESSION -> {
@@ -102,15 +104,15 @@ final class FetchSessionManager {
             fetchOnce(context, request, limits, fetches, reply);
             return;
         }
-        FetchPartitionSet interest = session.partitions();
-        updatePartitions(context, interest, request);
+        FetchPartitionSet partitionSet = session.partitions();
+        updatePartitions(context, partitionSet, request);
         fetch(
                 context,
                 request,
                 limits,
                 fetches,
-                interest,
-                plan -> reply.accept(FetchResponseBuilder.full(session.id(), limits, interest, plan)));
+                partitionSet,
+                plan -> reply.accept(FetchResponseBuilder.full(session.id(), limits, partitionSet, plan)));
     }
 
     private void continueSession(
@@ -129,15 +131,15 @@ final class FetchSessionManager {
             reply.accept(failed(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR));
         } else {
             session.advanceEpoch();
-            FetchPartitionSet interest = session.partitions();
-            updatePartitions(context, interest, request);
-            if (interest.size() > SESSION_PARTITIONS_MAX || !slots.hasRoomFor(0)) {
+            FetchPartitionSet partitionSet = session.partitions();
+            updatePartitions(context, partitionSet, request);
+            if (partitionSet.size() > SESSION_PARTITIONS_MAX || !slots.hasRoomFor(0)) {
                 fetches.endSession(session.id());
                 reply.accept(failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND));
                 return;
             }
-            if (interest.size() == 0) {
-                // Kafka too keeps no session of which nothing is left, and says so.
+            if (partitionSet.size() == 0) {
+                // Like Kafka, close an empty session and report that in the response.
                 fetches.endSession(session.id());
                 reply.accept(new FetchResponse());
                 return;
@@ -147,8 +149,8 @@ final class FetchSessionManager {
                     request,
                     limits,
                     fetches,
-                    interest,
-                    plan -> reply.accept(FetchResponseBuilder.incremental(session.id(), limits, interest, plan)));
+                    partitionSet,
+                    plan -> reply.accept(FetchResponseBuilder.incremental(session.id(), limits, partitionSet, plan)));
         }
     }
 
@@ -158,11 +160,12 @@ final class FetchSessionManager {
             FetchLimits limits,
             ConnectionFetches fetches,
             Consumer<FetchResponse> reply) {
-        FetchPartitionSet interest = new FetchPartitionSet(slots, fetcherKind);
-        updatePartitions(context, interest, request);
-        fetch(context, request, limits, fetches, interest, plan -> {
-            FetchResponse response = FetchResponseBuilder.full(FetchResponseBuilder.NO_SESSION, limits, interest, plan);
-            interest.clear();
+        FetchPartitionSet partitionSet = new FetchPartitionSet(slots, fetcherKind);
+        updatePartitions(context, partitionSet, request);
+        fetch(context, request, limits, fetches, partitionSet, plan -> {
+            FetchResponse response =
+                    FetchResponseBuilder.full(FetchResponseBuilder.NO_SESSION, limits, partitionSet, plan);
+            partitionSet.clear();
             reply.accept(response);
         });
     }
@@ -173,11 +176,11 @@ final class FetchSessionManager {
                 .sum();
     }
 
-    /** What is both asked for and to be forgotten is forgotten, as in Kafka. */
-    private static void updatePartitions(RequestContext context, FetchPartitionSet interest, FetchRequest request) {
+    /** As in Kafka, a partition that is both requested and forgotten is removed. */
+    private static void updatePartitions(RequestContext context, FetchPartitionSet partitionSet, FetchRequest request) {
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
-                CachedPartition target = interest.add(topic.topicId(), topic.topic(), partition.partition());
+                CachedPartition target = partitionSet.add(topic.topicId(), topic.topic(), partition.partition());
                 target.update(partition);
                 if (context.apiVersion() < TOPIC_ID_VERSION) {
                     target.identifyByName();
@@ -185,7 +188,7 @@ final class FetchSessionManager {
             }
         }
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
-            topic.partitions().forEach(index -> interest.remove(topic.topicId(), topic.topic(), index));
+            topic.partitions().forEach(index -> partitionSet.remove(topic.topicId(), topic.topic(), index));
         }
     }
 
@@ -194,12 +197,12 @@ final class FetchSessionManager {
             FetchRequest request,
             FetchLimits limits,
             ConnectionFetches fetches,
-            FetchPartitionSet interest,
+            FetchPartitionSet partitionSet,
             Consumer<FetchPlan> completion) {
-        // Where there is no room to keep note of what is asked for, nobody waits for more of it.
-        boolean waits = interest.size() > 0 && slots.hasRoomFor(0);
+        // Over the partition quota, respond immediately instead of holding the partitions in memory.
+        boolean waits = partitionSet.size() > 0 && slots.hasRoomFor(0);
         Duration maxWait = waits ? Duration.ofMillis(request.maxWaitMs()) : Duration.ZERO;
-        new DelayedFetch(context, fetches, interest, limits, partitions, readers, completion).start(maxWait);
+        new DelayedFetch(context, fetches, partitionSet, limits, partitions, readers, completion).start(maxWait);
     }
 
     static FetchResponse failed(ErrorCode error) {

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many fetch sessions a node keeps ({@code max.incremental.fetch.session.cache.slots}), and of how many partitions the
- * fetches of all clients may keep note while nobody is answered. Thread-safe.
+ * Limits the number of fetch sessions ({@code max.incremental.fetch.session.cache.slots}), and the total partitions in
+ * sessions and delayed fetches. Thread-safe.
  */
 public final class FetchSessionQuota {
 
-    /** What a partition that is noted takes of the heap, at most. */
+    /** An upper bound for the heap size of one cached partition. */
     static final int PARTITION_BYTES = 512;
 
     private final AtomicInteger free;
@@ -17,8 +17,8 @@ public final class FetchSessionQuota {
     private final long partitionsMax;
 
     /**
-     * @param count sessions
-     * @param bytesMax of the heap that the partitions of all sessions may take together, roughly
+     * @param count the maximum number of sessions
+     * @param bytesMax the approximate heap limit for the partitions of all sessions
      */
     public FetchSessionQuota(int count, long bytesMax) {
         free = new AtomicInteger(count);
@@ -37,7 +37,7 @@ public final class FetchSessionQuota {
         free.incrementAndGet();
     }
 
-    /** Whether so many partitions more may be noted for longer than it takes to answer. */
+    /** Whether this many more partitions may be cached beyond an immediate response. */
     boolean hasRoomFor(long more) {
         return partitions.get() + more <= partitionsMax;
     }
@@ -50,7 +50,7 @@ public final class FetchSessionQuota {
         partitions.addAndGet(-count);
     }
 
-    /** Partitions that are noted now. */
+    /** The number of cached partitions. */
     long partitions() {
         return partitions.get();
     }

@@ -1,11 +1,11 @@
 package io.rowlock.broker.api.fetch;
 
-/** Who fetches, which decides how far it sees. */
+/** The offset up to which a fetch may read. */
 enum FetchVisibility {
-    /** A consumer that sees what is below the high watermark. */
+    /** A consumer, which reads up to the high watermark. */
     CONSUMER,
-    /** A consumer that sees what is below the last stable offset. */
+    /** A {@code read_committed} consumer, which reads up to the last stable offset. */
     COMMITTED_CONSUMER,
-    /** A follower, which sees all that the leader has written, and acknowledges what lies before its offsets. */
+    /** A follower, which reads up to the log end. Its fetch offset acknowledges all earlier records. */
     REPLICA
 }

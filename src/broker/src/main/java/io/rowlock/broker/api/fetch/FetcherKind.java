@@ -1,12 +1,12 @@
 package io.rowlock.broker.api.fetch;
 
-/** Whom a listener's fetches are for, which decides what is worth an answer at once. */
+/** The kind of client that fetches on a listener. It decides which changes complete a delayed fetch. */
 enum FetcherKind {
-    /** They wait for records that they may see. */
+    /** Consumers wait for records that are visible to them. */
     CONSUMERS,
-    /** They wait for what is written, and hear in passing how far the others are. */
+    /** Followers wait for appends. They receive a new high watermark with the next response. */
     REPLICAS,
-    /** Replicas that serve consumers themselves, and so wait for the high watermark as well. */
+    /** Followers that serve consumers also wait for a new high watermark. */
     SERVING_REPLICAS;
 
     boolean isReplicas() {

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * What the requests of followers acknowledge: an offset counts only under the epoch of this leader, and only where the
- * follower's log agrees with this one.
+ * Treats the fetch offsets of followers as acknowledgements. An offset counts only in the current leader epoch, and
+ * only if the follower's log has not diverged.
  */
 final class FollowerAcks {
 
-    /** No leader has it. */
+    /** An epoch that is newer than any leader's. */
     private static final int FUTURE_EPOCH = Integer.MAX_VALUE;
 
     private final ReplicaManager partitions;
@@ -33,34 +33,35 @@ final class FollowerAcks {
     }
 
     /**
-     * Hands what a request acknowledges, and what it leaves out from now on, to the owners of its partitions: one task for each
-     * owner, in the order of requests.
+     * Passes a request's acknowledgements and removed partitions to the owner threads. Each owner gets one task, in
+     * request order.
      *
-     * @param session that the request is of
-     * @param host where the caller runs
+     * @param session the follower's session
+     * @param host the caller's executor
      */
     void process(FollowerSession session, FetchRequest request, long nowNanos, Executor host) {
         Map<PartitionOwner, List<FollowerFetch>> byOwner = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
-            for (FetchPartition asked : topic.partitions()) {
+            for (FetchPartition requested : topic.partitions()) {
                 Partition partition = partitions
-                        .find(topic.topicId(), topic.topic(), asked.partition())
+                        .find(topic.topicId(), topic.topic(), requested.partition())
                         .partition();
-                // Looked at once: the leadership may end at any time, and with it the log to compare with.
+                // Read the view once: the leadership can end at any time, and the leader's log with it.
                 PartitionView view = partition == null ? null : partition.view();
-                ErrorCode error =
-                        view == null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : view.checkLeader(asked.currentLeaderEpoch());
-                if (partition != null && view != null && error == ErrorCode.NONE && logMatches(view, asked)) {
+                ErrorCode error = view == null
+                        ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+                        : view.checkLeader(requested.currentLeaderEpoch());
+                if (partition != null && view != null && error == ErrorCode.NONE && logMatches(view, requested)) {
                     byOwner.computeIfAbsent(partition.owner(), owner -> new ArrayList<>())
                             .add(new FollowerFetch(
                                     partition,
-                                    asked.currentLeaderEpoch(),
-                                    asked.fetchOffset(),
-                                    asked.logStartOffset()));
+                                    requested.currentLeaderEpoch(),
+                                    requested.fetchOffset(),
+                                    requested.logStartOffset()));
                 } else if (error != ErrorCode.NONE && error != ErrorCode.FENCED_LEADER_EPOCH) {
-                    // Should this node begin to lead before it answers, the follower has to ask again: this did not
-                    // count.
-                    asked.setCurrentLeaderEpoch(FUTURE_EPOCH);
+                    // This offset did not count. If this node becomes leader before it responds, the future epoch makes
+                    // the follower fetch again.
+                    requested.setCurrentLeaderEpoch(FUTURE_EPOCH);
                 }
             }
         }
@@ -85,9 +86,9 @@ final class FollowerAcks {
         byOwner.forEach((owner, left) -> owner.onFollowerLeft(session, left, host));
     }
 
-    private static boolean logMatches(PartitionView view, FetchPartition asked) {
-        return asked.currentLeaderEpoch() >= 0
-                && EpochDivergence.of(view.leaderLog(), asked.fetchOffset(), asked.lastFetchedEpoch())
+    private static boolean logMatches(PartitionView view, FetchPartition requested) {
+        return requested.currentLeaderEpoch() >= 0
+                && EpochDivergence.of(view.leaderLog(), requested.fetchOffset(), requested.lastFetchedEpoch())
                         instanceof EpochDivergence.Matches;
     }
 }

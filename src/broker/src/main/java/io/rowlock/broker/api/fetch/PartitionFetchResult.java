@@ -6,13 +6,14 @@ import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to tell a client about one partition.
+ * The result of a fetch for one partition.
  *
- * @param highWatermark -1 with an error, as are the next two
- * @param diverging where the client's log parts from this one (KIP-595), or null
+ * @param highWatermark -1 on an error, like the next two
+ * @param diverging where the client's log diverges from this one (KIP-595), or null
  * @param slice records to send, holding a reference on their file, or null
- * @param noRoom whether there are records for which this answer had no room
- * @param preferredReadReplica node that a consumer is to read from instead (KIP-392), or {@link ReadReplicaSelector#NONE}
+ * @param noRoom whether records exist that did not fit into the response
+ * @param preferredReadReplica the node that the consumer should use instead (KIP-392), or
+ *     {@link ReadReplicaSelector#NONE}
  */
 record PartitionFetchResult(
         CachedPartition target,
@@ -29,22 +30,22 @@ record PartitionFetchResult(
         return new PartitionFetchResult(target, error, -1, -1, -1, null, null, false, ReadReplicaSelector.NONE);
     }
 
-    /** Whether the client should hear of it at once, without waiting for records. */
+    /** Whether to respond immediately, without waiting for records. */
     boolean isUrgent() {
         return error != ErrorCode.NONE || diverging != null || preferredReadReplica != ReadReplicaSelector.NONE;
     }
 
-    /** Whether looking at the partition again is of no use until it changes. */
+    /** Whether the partition needs no further check until it changes. */
     boolean isIdle() {
         return bytes() == 0 && !isUrgent() && !noRoom;
     }
 
-    /** Whether a replica that is told this asks for something else next. */
+    /** Whether this result makes a follower change its next request for the partition. */
     boolean changesFetchPosition() {
         return bytes() > 0 || isUrgent();
     }
 
-    /** What counts towards the bytes that a client waits for. */
+    /** The bytes that count towards the fetch's minimum. */
     long availableBytes() {
         return slice == null ? 0 : Math.max(slice.available(), bytes());
     }

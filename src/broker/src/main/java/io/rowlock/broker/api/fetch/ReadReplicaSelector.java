@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Where a consumer is that names its rack, and which replica is near it (KIP-392), as Kafka's {@code RackAwareReplicaSelector}
- * has it. For one request; any thread.
+ * Selects a read replica in the consumer's rack (KIP-392), like Kafka's {@code RackAwareReplicaSelector}. One instance
+ * per request; usable on any thread.
  */
 final class ReadReplicaSelector {
 
-    /** No other replica is nearer than this one. */
+    /** There is no preferred read replica: the consumer stays on this node. */
     static final int NONE = -1;
 
     private final Supplier<MetadataImage> image;
@@ -24,20 +24,20 @@ final class ReadReplicaSelector {
 
     /**
      * @param nodeId this node
-     * @param listener on which the consumer reaches the nodes
-     * @param sendsAway whether this node, where it leads, sends consumers to a nearer replica
+     * @param listener the listener through which the consumer reaches the nodes
+     * @param redirects whether this node, as a leader, redirects consumers
      */
-    ReadReplicaSelector(Supplier<MetadataImage> image, int nodeId, String listener, String rack, boolean sendsAway) {
+    ReadReplicaSelector(Supplier<MetadataImage> image, int nodeId, String listener, String rack, boolean redirects) {
         this.image = image;
         this.nodeId = nodeId;
         this.listener = listener;
         this.rack = rack;
-        this.redirects = sendsAway;
+        this.redirects = redirects;
     }
 
     /**
-     * The node that the consumer is to read from instead of this one, which leads: one in its rack, in sync, whose log has that
-     * offset; else {@link #NONE}. Of several it is the same one for the same partition, and another for the next.
+     * Returns an in-sync follower in the consumer's rack whose log has the offset, or {@link #NONE}. The choice is
+     * stable for a partition, and rotates across partitions.
      */
     int preferredReadReplica(Partition partition, long offset) {
         if (!redirects) {

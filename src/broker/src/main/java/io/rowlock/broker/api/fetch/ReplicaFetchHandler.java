@@ -24,12 +24,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Fetch for the followers of this node's partitions, in the versions that carry a replica's broker epoch (KIP-903). Each
- * offset asked for acknowledges what lies before it, which is taken note of as soon as the request arrives. A request of
- * the same connection that comes meanwhile ends the wait of the one before: so a follower that has something to
- * acknowledge says it at once. A partition of which a follower was sent records, or told that something is wrong, is left
- * alone until it is named anew. A request that names nothing, and is of no session, asks whether its sender still counts as a
- * member. Runs on the event loop.
+ * Fetch for followers, in the versions that carry the broker epoch (KIP-903). A fetch offset acknowledges all earlier
+ * records, as soon as the request arrives. A newer request on the connection completes the delayed one, so
+ * acknowledgements never wait for a long poll. After a follower has received records or an error for a partition, that
+ * partition is skipped until it is requested again. A request without partitions and without a session asks whether the
+ * sender is fenced. Runs on the event loop.
  */
 public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, FetchResponse> {
 
@@ -44,12 +43,12 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
     private final ReplicationThrottle throttle;
 
     /**
-     * @param readers runs what reads from disk and so may block
-     * @param slots for sessions of replicas alone, so that no client takes them
-     * @param image the newest
+     * @param readers runs blocking disk reads
+     * @param slots a separate quota for followers, which clients cannot exhaust
+     * @param image supplies the latest metadata
      * @param nodeId this node
-     * @param throttle bounds what followers copy that are not in sync
-     * @param servingReplicas whether followers serve consumers, and so are told at once how much they may show
+     * @param throttle limits the rate of followers outside the ISR
+     * @param servingReplicas whether followers serve consumers, and so need each new high watermark immediately
      */
     public ReplicaFetchHandler(
             ReplicaManager partitions,
@@ -61,7 +60,7 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
             int nodeId,
             ReplicationThrottle throttle,
             boolean servingReplicas) {
-        // How much an answer may hold is the follower's to say: its own settings bound what it has in memory.
+        // The follower chooses the response size, because its own settings limit its memory.
         this.sessions = new FetchSessionManager(
                 partitions,
                 readers,
@@ -78,36 +77,36 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
 
     @Override
     public void handle(RequestContext context, FetchRequest request, Consumer<FetchResponse> reply) {
-        ErrorCode refusal = check(request);
-        if (refusal == ErrorCode.NONE && isFencingProbe(request)) {
-            // In its turn, which ends the wait of the fetch before: answers leave in the order of requests.
-            ConnectionFetches turns = sessions.of(context);
-            turns.enqueue(() -> {
+        ErrorCode rejection = check(request);
+        if (rejection == ErrorCode.NONE && isFencingProbe(request)) {
+            // Responses leave in request order, so queue this one. That also completes the delayed fetch before it.
+            ConnectionFetches connection = sessions.of(context);
+            connection.enqueue(() -> {
                 reply.accept(FetchSessionManager.failed(fencingStatus(request.replicaState())));
-                turns.startNext();
+                connection.startNext();
             });
             return;
         }
-        if (refusal != ErrorCode.NONE) {
-            reply.accept(FetchSessionManager.failed(refusal));
+        if (rejection != ErrorCode.NONE) {
+            reply.accept(FetchSessionManager.failed(rejection));
             return;
         }
         long now = clock.monotonicNanos();
         ConnectionFetches fetches = sessions.of(context);
         acks.process(fetches.follower(request, now), request, now, context);
         int follower = request.replicaState().replicaId();
-        Predicate<Partition> held =
+        Predicate<Partition> throttled =
                 partition -> !throttle.pause(partition.key().id(), follower).isZero();
         fetches.enqueue(
-                () -> sessions.handle(context, request, FetchVisibility.REPLICA, held, null, fetches, answer -> {
-                    count(answer, follower);
-                    reply.accept(answer);
+                () -> sessions.handle(context, request, FetchVisibility.REPLICA, throttled, null, fetches, response -> {
+                    count(response, follower);
+                    reply.accept(response);
                     fetches.startNext();
                 }));
     }
 
-    private void count(FetchResponse answer, int follower) {
-        for (FetchableTopicResponse topic : answer.responses()) {
+    private void count(FetchResponse response, int follower) {
+        for (FetchableTopicResponse topic : response.responses()) {
             for (PartitionData partition : topic.partitions()) {
                 Records records = partition.records();
                 if (records != null && records.sizeInBytes() > 0) {
@@ -123,19 +122,19 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
                 && request.topics().isEmpty();
     }
 
-    /** What a node hears that cannot ask the store whether others have deposed it. */
+    /** Tells a node that cannot reach the store whether it has been fenced. */
     private ErrorCode fencingStatus(ReplicaState replica) {
         NodeInfo node = image.get().node(replica.replicaId());
-        boolean deposed =
+        boolean fenced =
                 node != null && node.brokerEpoch() == replica.replicaEpoch() && node.state() == NodeState.FENCED;
-        return deposed ? ErrorCode.STALE_BROKER_EPOCH : ErrorCode.NONE;
+        return fenced ? ErrorCode.STALE_BROKER_EPOCH : ErrorCode.NONE;
     }
 
     private ErrorCode check(FetchRequest request) {
         ReplicaState replica = request.replicaState();
         MetadataImage known = image.get();
         if (replica.replicaId() < 0) {
-            // Consumers have listeners of their own.
+            // Consumers must use a client listener.
             return ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
         }
         if (request.clusterId() != null && !request.clusterId().equals(known.clusterId())) {
@@ -145,7 +144,7 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
         if (node == null || node.id() == nodeId) {
             return ErrorCode.BROKER_ID_NOT_REGISTERED;
         }
-        // One that is newer than what is known here comes from a registration that this node will hear of.
+        // A newer epoch comes from a registration that has not reached this node's metadata yet.
         return replica.replicaEpoch() < node.brokerEpoch() ? ErrorCode.STALE_BROKER_EPOCH : ErrorCode.NONE;
     }
 }

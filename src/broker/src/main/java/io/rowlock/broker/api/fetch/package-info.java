@@ -1,6 +1,6 @@
 /**
- * Fetch: incremental sessions (KIP-227), long polls, and the plan of what to send. A session subscribes to its partitions
- * once; after that a fetch costs what changed since the last one, not what the session holds.
+ * Fetch: incremental sessions (KIP-227), long polls and response planning. A session subscribes to its partitions once.
+ * After that, the cost of a fetch depends on the changed partitions, not on the session's size.
  */
 @NullMarked
 package io.rowlock.broker.api.fetch;

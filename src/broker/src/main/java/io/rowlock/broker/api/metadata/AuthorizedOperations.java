@@ -1,12 +1,12 @@
 package io.rowlock.broker.api.metadata;
 
 /**
- * The operations that a client may do, as Kafka's bit fields: bit n stands for the operation of code n. Everybody may do
- * everything.
+ * Kafka's bit fields of authorized operations, in which bit n stands for the operation with code n. There is no
+ * authorization, so all operations are allowed.
  */
 public final class AuthorizedOperations {
 
-    /** Of a client that did not ask. */
+    /** The value if the client did not request the field. */
     public static final int OMITTED = Integer.MIN_VALUE;
 
     private static final int READ = 3;
@@ -20,14 +20,14 @@ public final class AuthorizedOperations {
     private static final int ALTER_CONFIGS = 11;
     private static final int IDEMPOTENT_WRITE = 12;
 
-    /** All that there is to do to a cluster. */
+    /** All operations on a cluster. */
     static final int CLUSTER =
             bits(CREATE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE, ALTER, DESCRIBE);
 
-    /** All that there is to do to a topic. */
+    /** All operations on a topic. */
     static final int TOPIC = bits(READ, WRITE, CREATE, DESCRIBE, DELETE, ALTER, DESCRIBE_CONFIGS, ALTER_CONFIGS);
 
-    /** All that there is to do to a group. */
+    /** All operations on a group. */
     public static final int GROUP = bits(READ, DESCRIBE, DELETE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
 
     private AuthorizedOperations() {}

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** DescribeCluster, versions 0 to 2: the nodes; stopped ones as fenced, for whoever asks for those too (KIP-1073). */
+/**
+ * DescribeCluster, versions 0 to 2: lists the nodes. On request it includes stopped nodes, marked as fenced (KIP-1073).
+ */
 public final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
 
     private static final byte BROKERS = 1;
@@ -65,14 +67,14 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
         return brokers;
     }
 
-    private static DescribeClusterResponse wrongEndpointType(byte asked) {
-        return asked == CONTROLLERS
+    private static DescribeClusterResponse wrongEndpointType(byte requested) {
+        return requested == CONTROLLERS
                 ? new DescribeClusterResponse()
                         .setErrorCode(ErrorCode.MISMATCHED_ENDPOINT_TYPE.code())
                         .setErrorMessage("The request was sent to an endpoint of type BROKER, but we wanted an endpoint"
                                 + " of type CONTROLLER")
                 : new DescribeClusterResponse()
                         .setErrorCode(ErrorCode.UNSUPPORTED_ENDPOINT_TYPE.code())
-                        .setErrorMessage("Unsupported endpoint type " + asked);
+                        .setErrorMessage("Unsupported endpoint type " + requested);
     }
 }

@@ -59,7 +59,7 @@ public final class DescribeTopicPartitionsHandler
         reply.accept(page.response);
     }
 
-    /** Whether the page would begin with a topic that is not among those asked for. */
+    /** Whether the cursor names a topic that the request does not include. */
     private static boolean leavesOut(DescribeTopicPartitionsRequest request, String name) {
         return !request.topics().isEmpty()
                 && request.topics().stream().noneMatch(topic -> topic.name().equals(name));
@@ -101,7 +101,10 @@ public final class DescribeTopicPartitionsHandler
             this.remaining = limit;
         }
 
-        /** Adds what fits of a topic from a partition on; false if that was not all, and the cursor says where to go on. */
+        /**
+         * Adds as many of a topic's partitions as fit. If the page is full first, sets the next cursor and returns
+         * false.
+         */
         boolean add(String name, int firstPartition, boolean skipUnknown) {
             if (remaining == 0) {
                 response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(0));
@@ -143,10 +146,10 @@ public final class DescribeTopicPartitionsHandler
         }
 
         private List<DescribeTopicPartitionsResponsePartition> partitions(List<PartitionInfo> partitions) {
-            List<DescribeTopicPartitionsResponsePartition> answers = new ArrayList<>(partitions.size());
+            List<DescribeTopicPartitionsResponsePartition> described = new ArrayList<>(partitions.size());
             for (PartitionInfo partition : partitions) {
                 PartitionState state = view.state(partition, VersionRules.CURRENT);
-                answers.add(new DescribeTopicPartitionsResponsePartition()
+                described.add(new DescribeTopicPartitionsResponsePartition()
                         .setErrorCode(state.error().code())
                         .setPartitionIndex(partition.index())
                         .setLeaderId(state.leader())
@@ -157,7 +160,7 @@ public final class DescribeTopicPartitionsHandler
                         .setLastKnownElr(List.of())
                         .setOfflineReplicas(state.offlineReplicas()));
             }
-            return answers;
+            return described;
         }
     }
 }

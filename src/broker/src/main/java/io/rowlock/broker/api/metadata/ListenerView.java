@@ -11,17 +11,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The cluster at one version of its metadata, as clients of one listener reach it. For one request. */
+/** The cluster at one metadata version, as the clients of one listener see it. One instance per request. */
 final class ListenerView {
 
     /** A node that is alive and has the listener. */
     record Reachable(NodeInfo node, Endpoint endpoint) {}
 
     /**
-     * What clients are told of a partition.
+     * A partition's state as reported to clients.
      *
-     * @param leader {@link PartitionInfo#NO_LEADER} where it cannot be reached
-     * @param offlineReplicas those of the partition's replicas, whether told or not, that cannot be reached or served
+     * @param leader {@link PartitionInfo#NO_LEADER} if the leader is unreachable
+     * @param offlineReplicas the unreachable and offline replicas, including any that {@code replicas} hides
      */
     record PartitionState(
             ErrorCode error,
@@ -30,10 +30,10 @@ final class ListenerView {
             List<Integer> inSyncReplicas,
             List<Integer> offlineReplicas) {}
 
-    /** What clients of old versions cannot make sense of, and are told in other words. */
+    /** The differences in how Metadata versions report unreachable nodes. */
     record VersionRules(boolean hidesUnreachableReplicas, boolean reportsMissingListeners) {
 
-        /** As newer clients have it. */
+        /** The rules of current versions. */
         static final VersionRules CURRENT = new VersionRules(false, true);
     }
 
@@ -59,7 +59,10 @@ final class ListenerView {
         return reachable;
     }
 
-    /** A node that may be asked to change the cluster, which any may: {@code self} if it can be reached; -1 for none. */
+    /**
+     * The node to report as the controller, since any node accepts admin requests. Prefers {@code self}. Returns -1 if
+     * no node is reachable.
+     */
     int controller(int self) {
         if (reachableIds.contains(self)) {
             return self;
@@ -67,18 +70,18 @@ final class ListenerView {
         return reachable.isEmpty() ? -1 : reachable.get(0).node().id();
     }
 
-    PartitionState state(PartitionInfo partition, VersionRules wording) {
+    PartitionState state(PartitionInfo partition, VersionRules rules) {
         List<Integer> unreachable = unreachable(partition.replicas());
         List<Integer> offline = partition.offlineReplicas().isEmpty() ? unreachable : offline(partition, unreachable);
         List<Integer> replicas = partition.replicas();
         List<Integer> inSync = partition.inSyncReplicas();
-        if (wording.hidesUnreachableReplicas() && !unreachable.isEmpty()) {
+        if (rules.hidesUnreachableReplicas() && !unreachable.isEmpty()) {
             replicas = reachable(replicas);
             inSync = reachable(inSync);
         }
         if (!reachableIds.contains(partition.leader())) {
             return new PartitionState(
-                    leaderError(partition.leader(), wording), PartitionInfo.NO_LEADER, replicas, inSync, offline);
+                    leaderError(partition.leader(), rules), PartitionInfo.NO_LEADER, replicas, inSync, offline);
         }
         boolean someHidden = replicas.size() < partition.replicas().size()
                 || inSync.size() < partition.inSyncReplicas().size();
@@ -90,9 +93,9 @@ final class ListenerView {
                 offline);
     }
 
-    private ErrorCode leaderError(int leader, VersionRules wording) {
+    private ErrorCode leaderError(int leader, VersionRules rules) {
         NodeInfo node = image.node(leader);
-        return node != null && node.isServing() && wording.reportsMissingListeners()
+        return node != null && node.isServing() && rules.reportsMissingListeners()
                 ? ErrorCode.LISTENER_NOT_FOUND
                 : ErrorCode.LEADER_NOT_AVAILABLE;
     }

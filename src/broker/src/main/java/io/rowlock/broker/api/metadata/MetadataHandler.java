@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Metadata, versions 0 to 13: nodes, topics and partitions; brings topics about that do not exist, where that is wanted. */
+/**
+ * Metadata, versions 0 to 13: lists nodes, topics and partitions, and auto-creates unknown topics if that is allowed.
+ */
 public final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataResponse> {
 
     private static final short MISSING_LISTENER_VERSION = 6;
@@ -36,18 +38,18 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
 
     @Override
     public void handle(RequestContext context, MetadataRequest request, Consumer<MetadataResponse> reply) {
-        if (context.apiVersion() < TOPIC_ID_VERSION && asksForIds(request)) {
+        if (context.apiVersion() < TOPIC_ID_VERSION && usesTopicIds(request)) {
             reply.accept(invalid(request));
             return;
         }
         MetadataImage now = image.get();
         ListenerView view = new ListenerView(now, context.listener());
-        VersionRules wording =
+        VersionRules rules =
                 new VersionRules(context.apiVersion() == 0, context.apiVersion() >= MISSING_LISTENER_VERSION);
         MetadataTopics topics = new MetadataTopics(
                 now,
                 view,
-                wording,
+                rules,
                 request.includeTopicAuthorizedOperations() ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED);
         reply.accept(new MetadataResponse()
                 .setBrokers(brokers(view))
@@ -62,16 +64,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
 
     private List<MetadataResponseTopic> topics(
             RequestContext context, MetadataRequest request, MetadataTopics topics, MetadataImage now) {
-        List<MetadataRequestTopic> asked = request.topics();
-        if (asked == null || (asked.isEmpty() && context.apiVersion() == 0)) {
+        List<MetadataRequestTopic> requested = request.topics();
+        if (requested == null || (requested.isEmpty() && context.apiVersion() == 0)) {
             return topics.all();
         }
-        if (asked.stream().anyMatch(MetadataTopics::hasId)) {
-            return topics.byId(asked);
+        if (requested.stream().anyMatch(MetadataTopics::hasId)) {
+            return topics.byId(requested);
         }
         boolean create = request.allowAutoTopicCreation() && autoCreation.enabled();
         return topics.byName(
-                asked, missing -> create ? autoCreation.request(missing, now) : MetadataTopics.unknown(missing));
+                requested, missing -> create ? autoCreation.request(missing, now) : MetadataTopics.unknown(missing));
     }
 
     private static List<MetadataResponseBroker> brokers(ListenerView view) {
@@ -87,15 +89,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
     }
 
     /** Versions 10 and 11 have the fields, but no broker ever served them. */
-    private static boolean asksForIds(MetadataRequest request) {
-        List<MetadataRequestTopic> asked = request.topics();
-        return asked != null && asked.stream().anyMatch(topic -> topic.name() == null || MetadataTopics.hasId(topic));
+    private static boolean usesTopicIds(MetadataRequest request) {
+        List<MetadataRequestTopic> requested = request.topics();
+        return requested != null
+                && requested.stream().anyMatch(topic -> topic.name() == null || MetadataTopics.hasId(topic));
     }
 
     private static MetadataResponse invalid(MetadataRequest request) {
         List<MetadataResponseTopic> topics = new ArrayList<>();
-        List<MetadataRequestTopic> asked = request.topics();
-        for (MetadataRequestTopic topic : asked == null ? List.<MetadataRequestTopic>of() : asked) {
+        List<MetadataRequestTopic> requested = request.topics();
+        for (MetadataRequestTopic topic : requested == null ? List.<MetadataRequestTopic>of() : requested) {
             String name = topic.name();
             topics.add(new MetadataResponseTopic()
                     .setErrorCode(ErrorCode.INVALID_REQUEST.code())

@@ -29,13 +29,13 @@ final class MetadataTopics {
 
     private final MetadataImage image;
     private final ListenerView view;
-    private final VersionRules wording;
+    private final VersionRules rules;
     private final int authorizedOperations;
 
-    MetadataTopics(MetadataImage image, ListenerView view, VersionRules wording, int authorizedOperations) {
+    MetadataTopics(MetadataImage image, ListenerView view, VersionRules rules, int authorizedOperations) {
         this.image = image;
         this.view = view;
-        this.wording = wording;
+        this.rules = rules;
         this.authorizedOperations = authorizedOperations;
     }
 
@@ -43,7 +43,7 @@ final class MetadataTopics {
         return !topic.topicId().equals(NO_ID);
     }
 
-    /** The errors for topics that do not exist and are not to be created either. */
+    /** The errors for unknown topics that are not auto-created. */
     static Map<String, ErrorCode> unknown(Collection<String> names) {
         Map<String, ErrorCode> errors = new HashMap<>();
         for (String name : names) {
@@ -57,21 +57,21 @@ final class MetadataTopics {
     }
 
     List<MetadataResponseTopic> all() {
-        List<MetadataResponseTopic> answers = new ArrayList<>(image.topics().size());
+        List<MetadataResponseTopic> results = new ArrayList<>(image.topics().size());
         for (TopicInfo topic : image.topics()) {
-            answers.add(known(topic));
+            results.add(known(topic));
         }
-        return answers;
+        return results;
     }
 
-    /** Where a topic is asked for by id, all are; those without an id are left out, as Kafka does. */
-    List<MetadataResponseTopic> byId(List<MetadataRequestTopic> asked) {
-        List<MetadataResponseTopic> answers = new ArrayList<>(asked.size());
+    /** As in Kafka, a request with any topic id is served by id only. Entries without an id are skipped. */
+    List<MetadataResponseTopic> byId(List<MetadataRequestTopic> requested) {
+        List<MetadataResponseTopic> results = new ArrayList<>(requested.size());
         Set<UUID> seen = new HashSet<>();
-        for (MetadataRequestTopic each : asked) {
+        for (MetadataRequestTopic each : requested) {
             if (hasId(each) && seen.add(each.topicId())) {
                 TopicInfo topic = image.topic(each.topicId());
-                answers.add(
+                results.add(
                         topic != null
                                 ? known(topic)
                                 : new MetadataResponseTopic()
@@ -80,33 +80,33 @@ final class MetadataTopics {
                                         .setTopicId(each.topicId()));
             }
         }
-        return answers;
+        return results;
     }
 
-    /** @param whenMissing given all names that do not exist, the error for each */
+    /** @param whenMissing maps all unknown names to their errors */
     List<MetadataResponseTopic> byName(
-            List<MetadataRequestTopic> asked, Function<Collection<String>, Map<String, ErrorCode>> whenMissing) {
-        List<MetadataResponseTopic> answers = new ArrayList<>(asked.size());
+            List<MetadataRequestTopic> requested, Function<Collection<String>, Map<String, ErrorCode>> whenMissing) {
+        List<MetadataResponseTopic> results = new ArrayList<>(requested.size());
         Set<String> seen = new HashSet<>();
         Set<String> missing = new LinkedHashSet<>();
-        for (MetadataRequestTopic each : asked) {
+        for (MetadataRequestTopic each : requested) {
             String name = each.name();
             TopicInfo topic = name == null ? null : image.topic(name);
             if (name == null) {
-                answers.add(failed(null, ErrorCode.INVALID_REQUEST));
+                results.add(failed(null, ErrorCode.INVALID_REQUEST));
             } else if (topic == null) {
                 missing.add(name);
             } else if (seen.add(name)) {
-                answers.add(known(topic));
+                results.add(known(topic));
             }
         }
         if (!missing.isEmpty()) {
             Map<String, ErrorCode> errors = whenMissing.apply(missing);
             for (String name : missing) {
-                answers.add(failed(name, errors.getOrDefault(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)));
+                results.add(failed(name, errors.getOrDefault(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)));
             }
         }
-        return answers;
+        return results;
     }
 
     private MetadataResponseTopic failed(@Nullable String name, ErrorCode error) {
@@ -121,7 +121,7 @@ final class MetadataTopics {
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         for (PartitionInfo partition : topic.partitions()) {
-            PartitionState state = view.state(partition, wording);
+            PartitionState state = view.state(partition, rules);
             partitions.add(new MetadataResponsePartition()
                     .setErrorCode(state.error().code())
                     .setPartitionIndex(partition.index())

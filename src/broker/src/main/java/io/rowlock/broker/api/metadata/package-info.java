@@ -1,4 +1,4 @@
-/** What clients ask about the cluster: its nodes as one listener sees them, its topics and their partitions. */
+/** Handlers that describe the cluster's nodes, topics and partitions, as seen through one listener. */
 @NullMarked
 package io.rowlock.broker.api.metadata;
 

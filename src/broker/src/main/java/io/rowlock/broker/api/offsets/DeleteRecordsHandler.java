@@ -26,8 +26,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * DeleteRecords, versions 0 to 2: has logs begin later (KIP-107). A partition is answered when its new start is durable
- * on all replicas that may lead next, or when the time that the request allows is up: stock clients ask again then.
+ * DeleteRecords, versions 0 to 2: advances log start offsets (KIP-107). A partition succeeds when its new start offset
+ * is durable on every replica that could become leader. Otherwise it times out, and stock clients retry.
  */
 public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, DeleteRecordsResponse> {
 
@@ -47,14 +47,14 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     @Override
     public void handle(RequestContext context, DeleteRecordsRequest request, Consumer<DeleteRecordsResponse> reply) {
         CompletableFuture<Void> followerTimeout = new CompletableFuture<>();
-        Map<String, Map<Integer, CompletableFuture<DeleteRecordsOutcome>>> answers = new LinkedHashMap<>();
+        Map<String, Map<Integer, CompletableFuture<DeleteRecordsOutcome>>> pending = new LinkedHashMap<>();
         offsets(request).forEach((topic, offsets) -> {
             Map<Integer, CompletableFuture<DeleteRecordsOutcome>> ofTopic = new LinkedHashMap<>();
             offsets.forEach(
                     (partition, offset) -> ofTopic.put(partition, delete(topic, partition, offset, followerTimeout)));
-            answers.put(topic, ofTopic);
+            pending.put(topic, ofTopic);
         });
-        List<CompletableFuture<DeleteRecordsOutcome>> all = answers.values().stream()
+        List<CompletableFuture<DeleteRecordsOutcome>> all = pending.values().stream()
                 .flatMap(ofTopic -> ofTopic.values().stream())
                 .toList();
         CompletionStage<Void> done = CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
@@ -72,10 +72,10 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 disk.cancel();
             });
         }
-        done.thenRun(() -> reply.accept(response(answers)));
+        done.thenRun(() -> reply.accept(response(pending)));
     }
 
-    /** By topic and partition; of a partition that is named twice the last offset counts, as in Kafka. */
+    /** The offsets by topic and partition. As in Kafka, the last entry for a repeated partition wins. */
     private static Map<String, Map<Integer, Long>> offsets(DeleteRecordsRequest request) {
         Map<String, Map<Integer, Long>> offsets = new LinkedHashMap<>();
         for (DeleteRecordsTopic topic : request.topics()) {
@@ -93,15 +93,15 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             return CompletableFuture.completedFuture(DeleteRecordsOutcome.failed(located.error()));
         }
         PartitionView view = partition.view();
-        ErrorCode refusal = refusal(topic, partition, view, offset);
-        if (refusal != ErrorCode.NONE) {
-            return CompletableFuture.completedFuture(DeleteRecordsOutcome.failed(refusal));
+        ErrorCode rejection = validate(topic, partition, view, offset);
+        if (rejection != ErrorCode.NONE) {
+            return CompletableFuture.completedFuture(DeleteRecordsOutcome.failed(rejection));
         }
         long start = offset == HIGH_WATERMARK ? view.highWatermark() : offset;
         return starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout);
     }
 
-    private static ErrorCode refusal(String topic, Partition partition, PartitionView view, long offset) {
+    private static ErrorCode validate(String topic, Partition partition, PartitionView view, long offset) {
         if (TopicNames.isInternal(topic)) {
             return ErrorCode.INVALID_TOPIC_EXCEPTION;
         }
@@ -116,16 +116,16 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     }
 
     private static DeleteRecordsResponse response(
-            Map<String, Map<Integer, CompletableFuture<DeleteRecordsOutcome>>> answers) {
-        List<DeleteRecordsTopicResult> topics = new ArrayList<>(answers.size());
-        answers.forEach((name, ofTopic) -> {
+            Map<String, Map<Integer, CompletableFuture<DeleteRecordsOutcome>>> pending) {
+        List<DeleteRecordsTopicResult> topics = new ArrayList<>(pending.size());
+        pending.forEach((name, ofTopic) -> {
             List<DeleteRecordsPartitionResult> results = new ArrayList<>(ofTopic.size());
             ofTopic.forEach((index, future) -> {
-                DeleteRecordsOutcome answer = future.join();
+                DeleteRecordsOutcome result = future.join();
                 results.add(new DeleteRecordsPartitionResult()
                         .setPartitionIndex(index)
-                        .setErrorCode(answer.error().code())
-                        .setLowWatermark(answer.lowWatermark()));
+                        .setErrorCode(result.error().code())
+                        .setLowWatermark(result.lowWatermark()));
             });
             topics.add(new DeleteRecordsTopicResult().setName(name).setPartitions(results));
         });

@@ -28,15 +28,15 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
 
     private static final System.Logger LOG = System.getLogger(ListOffsetsHandler.class.getName());
     private static final byte READ_COMMITTED = 1;
-    /** Since this version answers tell the leader epoch (KIP-320). */
+    /** Since this version, responses include the leader epoch (KIP-320). */
     private static final int LEADER_EPOCH_VERSION = 4;
-    /** Since this version clients know the error that says so (KIP-207). */
+    /** Since this version, clients know OFFSET_NOT_AVAILABLE (KIP-207). */
     private static final int OFFSET_NOT_AVAILABLE_VERSION = 5;
 
     private final ReplicaManager partitions;
     private final Executor readers;
 
-    /** @param readers runs lookups that read records, which block */
+    /** @param readers runs blocking lookups that read records */
     public ListOffsetsHandler(ReplicaManager partitions, Executor readers) {
         this.partitions = partitions;
         this.readers = readers;
@@ -44,75 +44,75 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
 
     @Override
     public void handle(RequestContext context, ListOffsetsRequest request, Consumer<ListOffsetsResponse> reply) {
-        Runnable answer = () -> reply.accept(answer(context.apiVersion(), request));
+        Runnable result = () -> reply.accept(lookUp(context.apiVersion(), request));
         boolean blocks = request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(asked -> OffsetSpecKind.of(asked.timestamp()).readsRecords());
+                .anyMatch(requested -> OffsetSpecKind.of(requested.timestamp()).readsRecords());
         if (blocks) {
-            readers.execute(answer);
+            readers.execute(result);
         } else {
-            answer.run();
+            result.run();
         }
     }
 
-    private ListOffsetsResponse answer(int version, ListOffsetsRequest request) {
+    private ListOffsetsResponse lookUp(int version, ListOffsetsRequest request) {
         boolean readCommitted = request.isolationLevel() == READ_COMMITTED;
         List<ListOffsetsTopicResponse> topics = new ArrayList<>(request.topics().size());
         uniquePartitions(request).forEach((name, partitions) -> {
-            List<ListOffsetsPartitionResponse> answers = new ArrayList<>(partitions.size());
-            partitions.forEach((index, asked) -> {
-                Result answer = asked.isPresent()
-                        ? answer(version, name, asked.get(), readCommitted)
+            List<ListOffsetsPartitionResponse> results = new ArrayList<>(partitions.size());
+            partitions.forEach((index, requested) -> {
+                Result result = requested.isPresent()
+                        ? lookUp(version, name, requested.get(), readCommitted)
                         : Result.failed(ErrorCode.INVALID_REQUEST);
-                answers.add(new ListOffsetsPartitionResponse()
+                results.add(new ListOffsetsPartitionResponse()
                         .setPartitionIndex(index)
-                        .setErrorCode(answer.error().code())
-                        .setTimestamp(answer.timestamp())
-                        .setOffset(answer.offset())
-                        .setLeaderEpoch(version >= LEADER_EPOCH_VERSION ? answer.leaderEpoch() : -1));
+                        .setErrorCode(result.error().code())
+                        .setTimestamp(result.timestamp())
+                        .setOffset(result.offset())
+                        .setLeaderEpoch(version >= LEADER_EPOCH_VERSION ? result.leaderEpoch() : -1));
             });
-            topics.add(new ListOffsetsTopicResponse().setName(name).setPartitions(answers));
+            topics.add(new ListOffsetsTopicResponse().setName(name).setPartitions(results));
         });
         return new ListOffsetsResponse().setTopics(topics);
     }
 
-    /** What is asked, by topic and partition; nothing where a partition is asked for more than once, which Kafka refuses. */
+    /** The queries by topic and partition. A repeated partition maps to an empty value, because Kafka rejects it. */
     private static Map<String, Map<Integer, Optional<ListOffsetsPartition>>> uniquePartitions(
             ListOffsetsRequest request) {
         Map<String, Map<Integer, Optional<ListOffsetsPartition>>> once = new LinkedHashMap<>();
         for (ListOffsetsTopic topic : request.topics()) {
-            for (ListOffsetsPartition asked : topic.partitions()) {
+            for (ListOffsetsPartition requested : topic.partitions()) {
                 once.computeIfAbsent(topic.name(), name -> new LinkedHashMap<>())
-                        .merge(asked.partitionIndex(), Optional.of(asked), (first, again) -> Optional.empty());
+                        .merge(requested.partitionIndex(), Optional.of(requested), (first, again) -> Optional.empty());
             }
         }
         return once;
     }
 
-    private Result answer(int version, String topic, ListOffsetsPartition asked, boolean readCommitted) {
-        OffsetSpecKind query = OffsetSpecKind.of(asked.timestamp());
-        if (!query.isKnown(asked.timestamp(), version)) {
+    private Result lookUp(int version, String topic, ListOffsetsPartition requested, boolean readCommitted) {
+        OffsetSpecKind query = OffsetSpecKind.of(requested.timestamp());
+        if (!query.isKnown(requested.timestamp(), version)) {
             return Result.failed(ErrorCode.UNSUPPORTED_VERSION);
         }
-        PartitionLookup located = partitions.find(topic, asked.partitionIndex());
+        PartitionLookup located = partitions.find(topic, requested.partitionIndex());
         Partition partition = located.partition();
         if (partition == null) {
             return Result.failed(located.error());
         }
         PartitionView view = partition.view();
-        ErrorCode error = view.checkLeader(asked.currentLeaderEpoch());
+        ErrorCode error = view.checkLeader(requested.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
             return Result.failed(error);
         }
         try {
-            Result answer = query.lookUp(view, asked.timestamp(), readCommitted);
+            Result result = query.lookUp(view, requested.timestamp(), readCommitted);
             boolean unknownToClient =
-                    answer.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
-            return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : answer;
+                    result.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
+            return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : result;
         } catch (IOException | RuntimeException e) {
-            ErrorCode now = partition.view().checkLeader(asked.currentLeaderEpoch());
+            ErrorCode now = partition.view().checkLeader(requested.currentLeaderEpoch());
             if (now != ErrorCode.NONE) {
-                // Its files were taken away under the reader.
+                // The leadership changed or the log was closed during the read.
                 return Result.failed(now);
             }
             LOG.log(System.Logger.Level.ERROR, "Cannot look up an offset of " + partition, e);

@@ -7,7 +7,7 @@ import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a ListOffsets timestamp asks for: a place in the log by Kafka's special values, or a time. */
+/** The meaning of a ListOffsets timestamp: one of Kafka's special values, or a real time. */
 enum OffsetSpecKind {
     LATEST(-1, 1),
     EARLIEST(-2, 1),
@@ -29,7 +29,7 @@ enum OffsetSpecKind {
         this.sinceVersion = sinceVersion;
     }
 
-    /** What {@code timestamp} means; BY_TIME also for what has no meaning, which {@link #isKnown} tells. */
+    /** Classifies a timestamp. An invalid one also gives BY_TIME; {@link #isKnown} detects that. */
     static OffsetSpecKind of(long timestamp) {
         for (OffsetSpecKind query : values()) {
             if (query != BY_TIME && query.special == timestamp) {
@@ -44,16 +44,16 @@ enum OffsetSpecKind {
         return version >= sinceVersion && (this != BY_TIME || timestamp >= 0);
     }
 
-    /** Whether answering reads records, and so may block. */
+    /** Whether the lookup reads records, and so may block. */
     boolean readsRecords() {
         return this == BY_TIME || this == MAX_TIMESTAMP;
     }
 
-    /** The answer from a leader's view. Blocks where {@link #readsRecords}. */
+    /** Looks up the offset in the leader's view. Blocks if {@link #readsRecords} is true. */
     Result lookUp(PartitionView view, long timestamp, boolean readCommitted) throws IOException {
         LogSnapshot log = view.leaderLog();
         long visibleEnd = readCommitted ? view.lastStableOffset() : view.highWatermark();
-        // A new leader does not know yet how far its predecessor's records were confirmed (KIP-207).
+        // A new leader does not know the previous leader's high watermark yet (KIP-207).
         boolean endIsKnown = view.highWatermark() >= view.epochStartOffset();
         return switch (this) {
             case LATEST ->
@@ -74,7 +74,7 @@ enum OffsetSpecKind {
         return endIsKnown ? Result.NOTHING : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
     }
 
-    /** All but the error are -1 where there is nothing to tell. */
+    /** The result of a lookup. The numbers are -1 if nothing was found. */
     record Result(ErrorCode error, long timestamp, long offset, int leaderEpoch) {
 
         static final Result NOTHING = new Result(ErrorCode.NONE, -1, -1, -1);

@@ -1,4 +1,4 @@
-/** ListOffsets: offsets by their place in the log and by timestamp. */
+/** ListOffsets and DeleteRecords: offset lookups, and changes of the log start offset. */
 @NullMarked
 package io.rowlock.broker.api.offsets;
 

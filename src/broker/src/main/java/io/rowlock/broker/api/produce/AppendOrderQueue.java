@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection's batches that are being opened, and those that came behind them: they go to the log in the order in which they
- * came, because a producer's sequences count on it. Empty as long as nothing is opened. Confined to the event loop.
+ * Preserves the order of a connection's batches while some of them are being validated. Producer sequence numbers
+ * depend on that order. The queue is empty if no batch is in the validation pool. Confined to the event loop.
  */
 final class AppendOrderQueue {
 
@@ -22,11 +22,11 @@ final class AppendOrderQueue {
         return entries.isEmpty();
     }
 
-    /** The place behind all others. */
+    /** Reserves the last position in the queue. */
     Entry reserve() {
-        Entry place = new Entry();
-        entries.add(place);
-        return place;
+        Entry entry = new Entry();
+        entries.add(entry);
+        return entry;
     }
 
     private void advance(Executor host) {
@@ -39,18 +39,18 @@ final class AppendOrderQueue {
                         .add(append);
             }
         }
-        ready.forEach((owner, mine) -> owner.append(mine, host));
+        ready.forEach((owner, appends) -> owner.append(appends, host));
     }
 
-    /** One batch's. */
+    /** The position of one batch. */
     final class Entry {
         private boolean completed;
         private @Nullable PartitionAppend append;
 
         /**
-         * What is known now: the append goes on as soon as nothing earlier is open.
+         * Sets the batch's append, which is submitted once all earlier entries are complete.
          *
-         * @param decided null for a batch that was refused
+         * @param decided null for a rejected batch
          * @param host the event loop
          */
         void complete(@Nullable PartitionAppend decided, Executor host) {

@@ -12,31 +12,31 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Looks into produced batches on threads of its own, first come first served: opening one takes the processor for long, and a
- * batch written anew takes memory that its producer did not send. What is written anew counts against a bound until it is in
- * the log. Thread-safe.
+ * Decompresses and validates produced batches on worker threads, in arrival order. This is CPU-intensive, and a
+ * recompressed batch needs memory beyond the request's. That memory counts against a limit until the batch is in the
+ * log. Thread-safe.
  */
 public final class BatchValidationPool {
 
     private static final System.Logger LOG = System.getLogger(BatchValidationPool.class.getName());
 
-    /** What the records of one batch may take when decompressed. They are never held; this bounds the time they take. */
+    /** The maximum decompressed size of a batch. Records are streamed, so this limits CPU time, not memory. */
     private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
 
     private static final long REWRITTEN_BYTES_MAX = 64L << 20;
 
-    /** A batch in line. */
+    /** A queued batch. */
     private record Work(RecordContentValidator rules, ByteBuf records, Consumer<Validated> done) {
-        /** The most that it may need. */
+        /** The maximum memory that it may need. */
         int bytesMax() {
             return rules.maxBatchBytes();
         }
     }
 
     /**
-     * What became of a batch.
+     * The result for one batch.
      *
-     * @param heldBytes what counts against the bound until {@link BatchValidationPool#release}
+     * @param heldBytes counts against the limit until {@link BatchValidationPool#release}
      */
     record Validated(BatchValidation result, int heldBytes) {}
 
@@ -52,9 +52,9 @@ public final class BatchValidationPool {
     }
 
     /**
-     * Has a batch looked into. Any thread.
+     * Queues a batch for validation. Any thread.
      *
-     * @param records whose header is valid; must stay until {@code done} is called
+     * @param records a batch with a valid header. It must stay allocated until {@code done} is called
      * @param done called once, on a worker's thread
      */
     void validate(RecordContentValidator rules, ByteBuf records, Consumer<Validated> done) {
@@ -64,13 +64,15 @@ public final class BatchValidationPool {
         }
     }
 
-    /** What was written anew is in the log, or given up. Any thread. */
+    /** Releases the memory of a rewritten batch that was appended or dropped. Any thread. */
     synchronized void release(int heldBytes) {
         reservedBytes -= heldBytes;
         startReady();
     }
 
-    /** A batch larger than the bound comes alone. Whoever holds bytes came earlier and waits for nobody in line. */
+    /**
+     * A batch above the limit runs alone. There is no deadlock: a batch that holds memory never waits for a queued one.
+     */
     private synchronized void startReady() {
         for (Work first = queue.peek(); first != null && fits(first); first = queue.peek()) {
             Work work = queue.remove();
@@ -94,9 +96,11 @@ public final class BatchValidationPool {
         try {
             return work.rules().validate(work.records(), clock.wallMillis(), DECOMPRESSED_BYTES_MAX);
         } catch (RuntimeException | Error e) {
-            // A codec's native library that does not load is an Error; the producer must hear of it all the same.
-            LOG.log(System.Logger.Level.ERROR, "Cannot look into a produced batch", e);
-            return new Invalid(ErrorCode.UNKNOWN_SERVER_ERROR, "the node cannot open the batch");
+            // A native codec library that fails to load throws an Error. The producer must still get a response.
+            LOG.log(System.Logger.Level.ERROR, "Cannot decompress and validate a produced batch", e);
+            return new Invalid(
+                    ErrorCode.UNKNOWN_SERVER_ERROR,
+                    "the broker failed to validate the batch; see its log for the cause");
         }
     }
 }

@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * A produce request under way: collects the appends by owner, then the outcomes, and answers once when all are in. Filled
- * on the event loop; outcomes come from any owner.
+ * A produce request in flight. Groups its appends by owner thread, collects their outcomes, and responds once all have
+ * arrived. The event loop fills it, and any owner thread may complete an append.
  */
 final class PendingProduce {
 
     private final ProduceResponse response = new ProduceResponse();
     private final Consumer<ProduceResponse> reply;
     private final Map<PartitionOwner, List<PartitionAppend>> appends = new LinkedHashMap<>();
-    /** Outcomes still missing, and one for the filling itself. */
+    /** The number of outstanding outcomes, plus 1 until {@link #start}. */
     private final AtomicInteger missing = new AtomicInteger(1);
 
     PendingProduce(Consumer<ProduceResponse> reply) {
@@ -35,26 +35,27 @@ final class PendingProduce {
         return response;
     }
 
-    /** One more outcome will come, by {@link #complete} or {@link #onRejected}. */
+    /** Registers one more outcome, which {@link #complete} or {@link #onRejected} delivers. */
     void expectOutcome() {
         missing.incrementAndGet();
     }
 
-    /** Has an append handed over by {@link #start}, whose outcome is expected. */
+    /** Adds an append for {@link #start} to submit, and registers its outcome. */
     void add(PartitionAppend append) {
         expectOutcome();
         appends.computeIfAbsent(append.partition().owner(), owner -> new ArrayList<>())
                 .add(append);
     }
 
-    /** Hands everything over from {@code host}, where the caller runs; nothing is added after this. */
+    /** Submits all appends. {@code host} is the caller's executor. Nothing may be added afterwards. */
     void start(Executor host) {
-        appends.forEach((owner, mine) -> owner.append(mine, host));
+        appends.forEach((owner, ofOwner) -> owner.append(ofOwner, host));
         countDown();
     }
 
-    void complete(PartitionProduceResponse answer, AppendOutcome outcome) {
-        answer.setErrorCode(outcome.error().code())
+    void complete(PartitionProduceResponse partitionResponse, AppendOutcome outcome) {
+        partitionResponse
+                .setErrorCode(outcome.error().code())
                 .setErrorMessage(outcome.message())
                 .setBaseOffset(outcome.baseOffset())
                 .setLogAppendTimeMs(outcome.logAppendTime())
@@ -62,13 +63,14 @@ final class PendingProduce {
         countDown();
     }
 
-    /** What was expected is refused, by {@link #setError}, before any owner saw it. */
+    /** Counts a registered batch that was rejected with {@link #setError} before it reached its owner. */
     void onRejected() {
         countDown();
     }
 
-    static void setError(PartitionProduceResponse answer, Invalid invalid) {
-        answer.setErrorCode(invalid.error().code())
+    static void setError(PartitionProduceResponse partitionResponse, Invalid invalid) {
+        partitionResponse
+                .setErrorCode(invalid.error().code())
                 .setErrorMessage(invalid.message())
                 .setBaseOffset(-1)
                 .setRecordErrors(invalid.recordErrors().stream()

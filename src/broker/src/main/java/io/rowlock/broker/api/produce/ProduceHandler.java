@@ -31,7 +31,10 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Produce, versions 3 to 13. Runs on the event loop; the owners do the rest, after the opener where batches must be opened. */
+/**
+ * Produce, versions 3 to 13. Checks batches on the event loop, and passes them to the partitions' owner threads. A
+ * batch that needs decompression goes through the {@link BatchValidationPool} first.
+ */
 public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse> {
 
     /** Since this version a request names topics by id. */
@@ -40,7 +43,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     /** Since this version a producer may use zstd (KIP-110). */
     private static final int ZSTD_VERSION = 7;
 
-    /** By this name Kafka lets a client write to internal topics. */
+    /** Kafka lets a client with this id write to internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
 
     private final ReplicaManager partitions;
@@ -49,35 +52,36 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final boolean decompressAll;
 
     /** @param decompressAll {@code record.validation=full}: whether every compressed batch is decompressed, as in Kafka */
-    public ProduceHandler(ReplicaManager partitions, Clock clock, BatchValidationPool opener, boolean decompressAll) {
+    public ProduceHandler(
+            ReplicaManager partitions, Clock clock, BatchValidationPool validationPool, boolean decompressAll) {
         this.partitions = partitions;
         this.clock = clock;
-        this.validationPool = opener;
+        this.validationPool = validationPool;
         this.decompressAll = decompressAll;
     }
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Consumer<ProduceResponse> reply) {
         PendingProduce pending = new PendingProduce(reply);
-        ErrorCode wrong = checkRequest(request);
+        ErrorCode requestError = checkRequest(request);
         long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
         List<TopicProduceResponse> topics = new ArrayList<>(request.topicData().size());
         for (TopicProduceData topic : request.topicData()) {
-            List<PartitionProduceResponse> answers =
+            List<PartitionProduceResponse> responses =
                     new ArrayList<>(topic.partitionData().size());
             for (PartitionProduceData data : topic.partitionData()) {
-                PartitionProduceResponse answer = new PartitionProduceResponse().setIndex(data.index());
-                answers.add(answer);
-                if (wrong != ErrorCode.NONE) {
-                    answer.setErrorCode(wrong.code()).setBaseOffset(-1);
+                PartitionProduceResponse response = new PartitionProduceResponse().setIndex(data.index());
+                responses.add(response);
+                if (requestError != ErrorCode.NONE) {
+                    response.setErrorCode(requestError.code()).setBaseOffset(-1);
                 } else {
-                    append(context, request.acks(), deadline, topic, data, answer, pending);
+                    append(context, request.acks(), deadline, topic, data, response, pending);
                 }
             }
             topics.add(new TopicProduceResponse()
                     .setName(topic.name())
                     .setTopicId(topic.topicId())
-                    .setPartitionResponses(answers));
+                    .setPartitionResponses(responses));
         }
         pending.response().setResponses(topics);
         pending.start(context);
@@ -103,7 +107,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             long deadline,
             TopicProduceData topic,
             PartitionProduceData data,
-            PartitionProduceResponse answer,
+            PartitionProduceResponse response,
             PendingProduce pending) {
         PartitionLookup located = context.apiVersion() < TOPIC_ID_VERSION
                 ? partitions.find(topic.name(), data.index())
@@ -111,99 +115,99 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         ErrorCode error = located.checkLeader(-1);
         Partition partition = located.partition();
         if (error != ErrorCode.NONE || partition == null) {
-            answer.setErrorCode(error.code()).setBaseOffset(-1);
+            response.setErrorCode(error.code()).setBaseOffset(-1);
             return;
         }
         if (TopicNames.isInternal(partition.key().topic()) && !ADMIN_CLIENT.equals(context.clientId())) {
             String message =
                     "Cannot append to internal topic " + partition.key().topic();
-            PendingProduce.setError(answer, new Invalid(ErrorCode.INVALID_TOPIC_EXCEPTION, message, List.of()));
+            PendingProduce.setError(response, new Invalid(ErrorCode.INVALID_TOPIC_EXCEPTION, message, List.of()));
             return;
         }
         if (!(data.records() instanceof BufferRecords produced)) {
             PendingProduce.setError(
-                    answer, new Invalid(ErrorCode.INVALID_RECORD, "there is no record batch", List.of()));
+                    response, new Invalid(ErrorCode.INVALID_RECORD, "there is no record batch", List.of()));
             return;
         }
         ByteBuf records = produced.buffer();
         RecordBatchValidator validator = partition.settings().validator();
         Invalid invalid = validator.validateFrame(records);
         if (invalid != null) {
-            PendingProduce.setError(answer, invalid);
+            PendingProduce.setError(response, invalid);
             return;
         }
         RecordBatch batch = new RecordBatch(records);
         invalid = check(context.apiVersion(), validator, batch);
         if (invalid != null) {
-            rejectAppend(partition, answer, invalid);
+            rejectAppend(partition, response, invalid);
             return;
         }
-        AppendOrderQueue lane = context.attachment(AppendOrderQueue.class, AppendOrderQueue::new);
+        AppendOrderQueue queue = context.attachment(AppendOrderQueue.class, AppendOrderQueue::new);
         if (!partition.settings().records().acceptInPlace(batch, clock.wallMillis(), decompressAll)) {
             validateAndAppend(
                     context,
                     partition,
                     records,
-                    lane,
+                    queue,
                     pending,
-                    answer,
-                    (opened, completion) -> new PartitionAppend(partition, opened, acks, deadline, completion));
+                    response,
+                    (validated, completion) -> new PartitionAppend(partition, validated, acks, deadline, completion));
             return;
         }
         PartitionAppend append = new PartitionAppend(
-                partition, records.retain(), acks, deadline, outcome -> pending.complete(answer, outcome));
-        if (lane.isEmpty()) {
+                partition, records.retain(), acks, deadline, outcome -> pending.complete(response, outcome));
+        if (queue.isEmpty()) {
             if (context.isTimed() && acks != 0) {
                 append.measure();
             }
             pending.add(append);
         } else {
             pending.expectOutcome();
-            lane.reserve().complete(append, context);
+            queue.reserve().complete(append, context);
         }
     }
 
-    /** Has a batch looked into elsewhere, and appended when those before it on this connection are. */
+    /** Validates a batch on the pool, and appends it after the connection's earlier batches. */
     private void validateAndAppend(
             RequestContext context,
             Partition partition,
             ByteBuf records,
-            AppendOrderQueue lane,
+            AppendOrderQueue queue,
             PendingProduce pending,
-            PartitionProduceResponse answer,
+            PartitionProduceResponse response,
             BiFunction<ByteBuf, Consumer<AppendOutcome>, PartitionAppend> append) {
         pending.expectOutcome();
-        AppendOrderQueue.Entry place = lane.reserve();
+        AppendOrderQueue.Entry entry = queue.reserve();
         records.retain();
         validationPool.validate(
                 partition.settings().records(),
                 records,
-                opened -> context.execute(() -> {
-                    if (opened.result() instanceof Invalid invalid) {
+                validated -> context.execute(() -> {
+                    if (validated.result() instanceof Invalid invalid) {
                         records.release();
-                        place.complete(null, context);
-                        rejectAppend(partition, answer, invalid);
+                        entry.complete(null, context);
+                        rejectAppend(partition, response, invalid);
                         pending.onRejected();
-                    } else if (opened.result() instanceof Rewritten rewritten) {
+                    } else if (validated.result() instanceof Rewritten rewritten) {
                         records.release();
-                        PartitionAppend anew =
-                                append.apply(rewritten.batch(), outcome -> pending.complete(answer, outcome));
-                        anew.onRecordsReleased(() -> validationPool.release(opened.heldBytes()));
-                        place.complete(anew, context);
+                        PartitionAppend rewrittenAppend =
+                                append.apply(rewritten.batch(), outcome -> pending.complete(response, outcome));
+                        rewrittenAppend.onRecordsReleased(() -> validationPool.release(validated.heldBytes()));
+                        entry.complete(rewrittenAppend, context);
                     } else {
-                        place.complete(append.apply(records, outcome -> pending.complete(answer, outcome)), context);
+                        entry.complete(append.apply(records, outcome -> pending.complete(response, outcome)), context);
                     }
                 }));
     }
 
-    /** Where the batch's content is at fault, Kafka tells where the log begins, as if it had been appended. */
-    private static void rejectAppend(Partition partition, PartitionProduceResponse answer, Invalid invalid) {
-        PendingProduce.setError(answer, invalid);
+    /** For invalid record content, Kafka includes the log start offset, as it does for an append. */
+    private static void rejectAppend(Partition partition, PartitionProduceResponse response, Invalid invalid) {
+        PendingProduce.setError(response, invalid);
         LogSnapshot log = partition.view().snapshot();
         boolean contentAtFault =
                 invalid.error() == ErrorCode.INVALID_RECORD || invalid.error() == ErrorCode.INVALID_TIMESTAMP;
         if (log != null && contentAtFault) {
-            answer.setLogStartOffset(log.startOffset());
+            response.setLogStartOffset(log.startOffset());
         }
     }
 
@@ -214,7 +218,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
         Invalid invalid = validator.validateHeader(batch);
         if (invalid == null && batch.isTransactional()) {
-            return new Invalid(ErrorCode.INVALID_TXN_STATE, "transactions are not served");
+            return new Invalid(ErrorCode.INVALID_TXN_STATE, "transactions are not supported");
         }
         return invalid;
     }

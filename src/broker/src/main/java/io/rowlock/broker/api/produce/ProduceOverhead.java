@@ -6,9 +6,9 @@ import io.rowlock.protocol.MalformedMessageException;
 import io.rowlock.protocol.MessageReader;
 
 /**
- * How many bytes of a produce request are no records. Records stay where they arrived, but everything else becomes objects of
- * many times its size: a request of nothing but empty partitions would need gigabytes. So a long one is looked through before
- * it is decoded, which takes no memory.
+ * Measures the bytes of a produce request that are not records. Records stay in the frame, but all other fields become
+ * objects many times their size. A request with only empty partitions could need gigabytes. So a large request is
+ * scanned, without allocation, before it is decoded.
  */
 public final class ProduceOverhead {
     private static final int TOPIC_ID_VERSION = 13;
@@ -29,8 +29,8 @@ public final class ProduceOverhead {
     }
 
     /**
-     * Whether {@code body}, a produce request of that version without its header, has at most {@code limit} bytes besides
-     * records, as far as it can be understood: decoding ends there too. Leaves the reader index alone.
+     * Whether a produce request's body has at most {@code limit} bytes besides records. The scan stops at malformed
+     * data, as decoding does. Does not move the reader index.
      */
     public static boolean within(int limit, ByteBuf body, short version) {
         ProduceOverhead plain = new ProduceOverhead(body, version, limit);
@@ -78,7 +78,7 @@ public final class ProduceOverhead {
         in.skipBytes(Math.max(0, length));
     }
 
-    /** Of elements or bytes; -1 for null. */
+    /** Reads an element or byte count; -1 means null. */
     private int count() {
         return flexible ? MessageReader.readUnsignedVarint(in) - 1 : MessageReader.readInt(in);
     }

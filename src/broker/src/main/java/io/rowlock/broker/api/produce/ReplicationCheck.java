@@ -10,7 +10,7 @@ import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Knows which records are acknowledged only when other nodes have them, too. Thread-safe. */
+/** Determines whether a produce request's acknowledgement depends on other nodes. Thread-safe. */
 public final class ReplicationCheck {
 
     private final Supplier<MetadataImage> image;
@@ -19,7 +19,7 @@ public final class ReplicationCheck {
         this.image = image;
     }
 
-    /** Whether the answer to this request waits for any follower. */
+    /** Whether the response to this request waits for any follower. */
     public boolean waitsForFollowers(ProduceRequest request) {
         if (request.acks() != PartitionAppend.ACKS_ALL) {
             return false;

@@ -1,4 +1,4 @@
-/** Produce: checks what came, hands it to the owners, and answers when all of them have. */
+/** Produce: validates batches, passes them to the owner threads, and responds when all appends are done. */
 @NullMarked
 package io.rowlock.broker.api.produce;
 

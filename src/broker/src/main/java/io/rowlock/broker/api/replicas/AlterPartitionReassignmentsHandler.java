@@ -19,8 +19,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * AlterPartitionReassignments, versions 0 and 1 (KIP-455, KIP-860): has partitions moved to other nodes.
- * Answers once this node knows of it, so that whoever asks next is told the same.
+ * AlterPartitionReassignments, versions 0 and 1 (KIP-455, KIP-860): starts and cancels reassignments. Responds after
+ * this node has applied the change, so that a following request sees it.
  */
 public final class AlterPartitionReassignmentsHandler
         implements ApiHandler<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
@@ -32,7 +32,7 @@ public final class AlterPartitionReassignmentsHandler
     private final LeadershipStore store;
     private final LongFunction<CompletionStage<Void>> served;
 
-    /** @param served completes when this node does what the given version of the metadata says of its partitions */
+    /** @param served completes when this node has applied the given metadata version to its partitions */
     public AlterPartitionReassignmentsHandler(
             Supplier<MetadataImage> image, LeadershipStore store, LongFunction<CompletionStage<Void>> served) {
         this.image = image;
@@ -63,7 +63,8 @@ public final class AlterPartitionReassignmentsHandler
                                 anyFactor,
                                 plan.failed(
                                         ErrorCode.REQUEST_TIMED_OUT,
-                                        "Not done after " + request.timeoutMs() + " ms; it may yet be.")))
+                                        "The request timed out after " + request.timeoutMs()
+                                                + " ms. It may still complete.")))
                 .thenAccept(reply);
     }
 
@@ -72,8 +73,8 @@ public final class AlterPartitionReassignmentsHandler
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof MetadataUnavailableException) {
-            // Kafka's clients ask again for that.
-            String message = "The metadata store cannot be asked now; try again.";
+            // Kafka's clients retry on NOT_CONTROLLER.
+            String message = "The metadata store is unavailable. Try again.";
             return response(anyFactor, plan.failed(ErrorCode.NOT_CONTROLLER, message))
                     .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
                     .setErrorMessage(message);
@@ -81,12 +82,14 @@ public final class AlterPartitionReassignmentsHandler
         LOG.log(System.Logger.Level.ERROR, "A reassignment failed", cause);
         return response(
                 anyFactor,
-                plan.failed(ErrorCode.UNKNOWN_SERVER_ERROR, "The reassignment failed; the node's log says why."));
+                plan.failed(
+                        ErrorCode.UNKNOWN_SERVER_ERROR,
+                        "The reassignment failed. See the broker's log for the cause."));
     }
 
     private static AlterPartitionReassignmentsResponse response(
             boolean anyFactor, List<ReassignableTopicResponse> topics) {
-        // Kafka has no word where something was asked, and an empty one where nothing was.
+        // Kafka's error message is null, except that it is empty for an empty request.
         return new AlterPartitionReassignmentsResponse()
                 .setAllowReplicationFactorChange(topics.isEmpty() || anyFactor)
                 .setErrorMessage(topics.isEmpty() ? "" : null)

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * AlterReplicaLogDirs, versions 1 and 2 (KIP-113). A node has one directory: a replica that is told to be there is there, and
- * there is no other. Of a partition that is named for two directories the last counts, as in Kafka.
+ * AlterReplicaLogDirs, versions 1 and 2 (KIP-113). A node has one log directory, so a move to it succeeds with no
+ * effect, and any other directory is unknown. As in Kafka, the last entry for a repeated partition wins.
  */
 public final class AlterReplicaLogDirsHandler
         implements ApiHandler<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> {
@@ -60,7 +60,7 @@ public final class AlterReplicaLogDirsHandler
             PartitionView.Status status = partition.view().status();
             error = status.isOpen() ? ErrorCode.NONE : status.error();
         }
-        // Kafka's name for it in this API, from before replicas were asked for other things.
+        // Kafka returns this older error code in this API.
         return error == ErrorCode.NOT_LEADER_OR_FOLLOWER ? ErrorCode.REPLICA_NOT_AVAILABLE : error;
     }
 

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * DescribeLogDirs, versions 1 to 5 (KIP-113, KIP-827): what this node's one directory holds of the partitions that are asked
- * for, or of all. What it does not hold is left out, as Kafka does.
+ * DescribeLogDirs, versions 1 to 5 (KIP-113, KIP-827): describes the requested replicas in this node's log directory,
+ * or all of them. As in Kafka, partitions that the node does not have are omitted.
  */
 public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest, DescribeLogDirsResponse> {
 
@@ -35,7 +35,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     private final DirectoryContents contents;
     private final Executor readers;
 
-    /** @param readers asks the file system, which may block */
+    /** @param readers runs blocking file system calls */
     public DescribeLogDirsHandler(DirectoryContents contents, Executor readers) {
         this.contents = contents;
         this.readers = readers;
@@ -45,8 +45,8 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     public void handle(
             RequestContext context, DescribeLogDirsRequest request, Consumer<DescribeLogDirsResponse> reply) {
         List<DescribableLogDirTopic> topics = request.topics();
-        Predicate<PartitionKey> asked = topics == null ? key -> true : named(topics);
-        readers.execute(() -> reply.accept(new DescribeLogDirsResponse().setResults(List.of(describe(asked)))));
+        Predicate<PartitionKey> requested = topics == null ? key -> true : named(topics);
+        readers.execute(() -> reply.accept(new DescribeLogDirsResponse().setResults(List.of(describe(requested)))));
     }
 
     private static Predicate<PartitionKey> named(List<DescribableLogDirTopic> topics) {
@@ -57,21 +57,21 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
         return key -> names.getOrDefault(key.topic(), Set.of()).contains(key.index());
     }
 
-    private DescribeLogDirsResult describe(Predicate<PartitionKey> asked) {
+    private DescribeLogDirsResult describe(Predicate<PartitionKey> requested) {
         DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(contents.path());
         try {
             return result.setTotalBytes(contents.totalBytes())
                     .setUsableBytes(contents.usableBytes())
-                    .setTopics(topics(asked));
+                    .setTopics(topics(requested));
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "Cannot describe " + contents.path(), e);
             return result.setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());
         }
     }
 
-    private List<DescribeLogDirsTopic> topics(Predicate<PartitionKey> asked) {
+    private List<DescribeLogDirsTopic> topics(Predicate<PartitionKey> requested) {
         Map<String, List<DescribeLogDirsPartition>> byTopic = new TreeMap<>();
-        for (Replica replica : contents.replicas(asked)) {
+        for (Replica replica : contents.replicas(requested)) {
             byTopic.computeIfAbsent(replica.key().topic(), name -> new ArrayList<>())
                     .add(new DescribeLogDirsPartition()
                             .setPartitionIndex(replica.key().index())

@@ -24,20 +24,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeProducers, version 0 (KIP-664): what the logs remember of idempotent producers. An answer takes in no more partitions
- * once it has as many producers as it may; the others get {@code NOT_LEADER_OR_FOLLOWER}, which has clients ask again for
- * those alone.
+ * DescribeProducers, version 0 (KIP-664): returns the state of idempotent producers. Once a response has reached its
+ * producer limit, the remaining partitions get {@code NOT_LEADER_OR_FOLLOWER}. Clients then retry only those.
  */
 public final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest, DescribeProducersResponse> {
 
-    /** Of one answer, which a last partition with as many as it may have can double: about 10 MB. */
+    /** The limit for one response. Its last partition can double that, to about 10 MB. */
     public static final int PRODUCERS_MAX = 100_000;
 
     private final Supplier<MetadataImage> image;
     private final ReplicaManager partitions;
     private final int producersMax;
 
-    /** @param producersMax with so many producers an answer takes in no more partitions */
+    /** @param producersMax a response with this many producers takes no further partitions */
     public DescribeProducersHandler(Supplier<MetadataImage> image, ReplicaManager partitions, int producersMax) {
         this.image = image;
         this.partitions = partitions;
@@ -47,21 +46,21 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     @Override
     public void handle(
             RequestContext context, DescribeProducersRequest request, Consumer<DescribeProducersResponse> reply) {
-        ErrorMessageBudget reasons = new ErrorMessageBudget();
+        ErrorMessageBudget messages = new ErrorMessageBudget();
         List<TopicResponse> topics = new ArrayList<>(request.topics().size());
         List<Pending> pending = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
-            TopicError refusal = refusal(topic.name());
-            String message = refusal == null ? null : refusal.message();
+            TopicError rejection = checkTopic(topic.name());
+            String message = rejection == null ? null : rejection.message();
             List<PartitionResponse> responses =
                     new ArrayList<>(topic.partitionIndexes().size());
             for (int index : topic.partitionIndexes()) {
                 PartitionResponse response = new PartitionResponse().setPartitionIndex(index);
                 responses.add(response);
-                if (refusal == null) {
+                if (rejection == null) {
                     pending.add(new Pending(topic.name(), response));
                 } else {
-                    response.setErrorCode(refusal.error().code()).setErrorMessage(reasons.admit(message));
+                    response.setErrorCode(rejection.error().code()).setErrorMessage(messages.admit(message));
                 }
             }
             topics.add(new TopicResponse().setName(topic.name()).setPartitions(responses));
@@ -69,7 +68,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         describe(context, pending.iterator(), 0, () -> reply.accept(new DescribeProducersResponse().setTopics(topics)));
     }
 
-    private @Nullable TopicError refusal(String topic) {
+    private @Nullable TopicError checkTopic(String topic) {
         String problem = TopicNames.problem(topic);
         if (problem != null) {
             return new TopicError(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
@@ -78,7 +77,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         return image.get().topic(topic) == null ? new TopicError(unknown, unknown.defaultMessage()) : null;
     }
 
-    /** One partition after the other, so that no more is gathered than goes into the answer. */
+    /** Describes one partition at a time, so that no more is collected than fits into the response. */
     private void describe(RequestContext context, Iterator<Pending> rest, int producers, Runnable done) {
         while (rest.hasNext()) {
             Pending next = rest.next();
@@ -88,7 +87,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                         .activeProducers()
                         .thenAcceptAsync(
                                 found -> {
-                                    answer(next.response(), partition, found);
+                                    fillResponse(next.response(), partition, found);
                                     describe(context, rest, producers + found.size(), done);
                                 },
                                 context);
@@ -98,21 +97,21 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         done.run();
     }
 
-    private @Nullable Partition open(Pending asked) {
+    private @Nullable Partition open(Pending requested) {
         PartitionLookup located =
-                partitions.find(asked.topic(), asked.response().partitionIndex());
+                partitions.find(requested.topic(), requested.response().partitionIndex());
         if (located.partition() == null) {
-            asked.response().setErrorCode(located.error().code());
+            requested.response().setErrorCode(located.error().code());
         }
         return located.partition();
     }
 
-    private static @Nullable Partition full(Pending asked) {
-        asked.response().setErrorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+    private static @Nullable Partition full(Pending requested) {
+        requested.response().setErrorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
         return null;
     }
 
-    private static void answer(PartitionResponse response, Partition partition, List<ActiveProducer> producers) {
+    private static void fillResponse(PartitionResponse response, Partition partition, List<ActiveProducer> producers) {
         PartitionView.Status status = partition.view().status();
         if (status.isOpen()) {
             response.setActiveProducers(
@@ -132,7 +131,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                 .setCurrentTxnStartOffset(producer.txnFirstOffset());
     }
 
-    /** A partition that is yet to be described, and where its answer goes. */
+    /** A partition to describe, and its entry in the response. */
     private record Pending(String topic, PartitionResponse response) {}
 
     private record TopicError(ErrorCode error, String message) {}

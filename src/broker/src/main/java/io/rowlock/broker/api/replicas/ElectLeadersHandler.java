@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** ElectLeaders, versions 0 to 2: has leaders elected where somebody asks for it. */
+/** ElectLeaders, versions 0 to 2: runs preferred or unclean elections on request. */
 public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, ElectLeadersResponse> {
 
     private static final System.Logger LOG = System.getLogger(ElectLeadersHandler.class.getName());
@@ -49,13 +49,13 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
 
     private void elect(RequestContext context, ElectLeadersRequest request, Consumer<ElectLeadersResponse> reply) {
         byte code = context.apiVersion() >= ERROR_VERSION ? request.electionType() : PREFERRED;
-        List<TopicPartitions> asked = request.topicPartitions();
+        List<TopicPartitions> requested = request.topicPartitions();
         if (code != PREFERRED && code != UNCLEAN) {
-            reply.accept(failed(ErrorCode.INVALID_REQUEST, "Unknown election type " + code, asked));
+            reply.accept(failed(ErrorCode.INVALID_REQUEST, "Unknown election type " + code, requested));
             return;
         }
         ElectionType type = code == PREFERRED ? ElectionType.PREFERRED : ElectionType.UNCLEAN;
-        ElectionPlan plan = ElectionPlan.of(type, image.get(), asked);
+        ElectionPlan plan = ElectionPlan.of(type, image.get(), requested);
         if (plan.partitionsToElect().isEmpty()) {
             reply.accept(plan.response(Map.of()));
             return;
@@ -63,44 +63,46 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
         Deadline.limit(
                         store.elect(type, plan.partitionsToElect())
                                 .handle((outcomes, failure) ->
-                                        failure == null ? plan.response(outcomes) : failed(failure, asked)),
+                                        failure == null ? plan.response(outcomes) : failed(failure, requested)),
                         context.scheduler(),
                         Deadline.ofMillis(request.timeoutMs()),
                         () -> failed(
                                 ErrorCode.REQUEST_TIMED_OUT,
-                                "Not done after " + request.timeoutMs() + " ms; it may yet be.",
-                                asked))
+                                "The request timed out after " + request.timeoutMs() + " ms. It may still complete.",
+                                requested))
                 .thenAccept(reply);
     }
 
-    private static ElectLeadersResponse failed(Throwable failure, @Nullable List<TopicPartitions> asked) {
+    private static ElectLeadersResponse failed(Throwable failure, @Nullable List<TopicPartitions> requested) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof MetadataUnavailableException) {
-            return failed(ErrorCode.NOT_CONTROLLER, "The metadata store cannot be asked now; try again.", asked);
+            return failed(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.", requested);
         }
         LOG.log(System.Logger.Level.ERROR, "An election failed", cause);
-        return failed(ErrorCode.UNKNOWN_SERVER_ERROR, "The election failed; the node's log says why.", asked);
+        return failed(
+                ErrorCode.UNKNOWN_SERVER_ERROR, "The election failed. See the broker's log for the cause.", requested);
     }
 
-    /** For the request as a whole, and for each partition that it names: version 0 has no error of the whole. */
-    private static ElectLeadersResponse failed(ErrorCode error, String message, @Nullable List<TopicPartitions> asked) {
-        ErrorMessageBudget reasons = new ErrorMessageBudget();
+    /** Sets the error on the response and on each requested partition, because version 0 has no top-level error. */
+    private static ElectLeadersResponse failed(
+            ErrorCode error, String message, @Nullable List<TopicPartitions> requested) {
+        ErrorMessageBudget messages = new ErrorMessageBudget();
         List<ReplicaElectionResult> results = new ArrayList<>();
-        for (TopicPartitions topic : asked == null ? List.<TopicPartitions>of() : asked) {
+        for (TopicPartitions topic : requested == null ? List.<TopicPartitions>of() : requested) {
             results.add(new ReplicaElectionResult()
                     .setTopic(topic.topic())
                     .setPartitionResult(topic.partitions().stream()
                             .map(index -> new PartitionResult()
                                     .setPartitionId(index)
                                     .setErrorCode(error.code())
-                                    .setErrorMessage(reasons.admit(message)))
+                                    .setErrorMessage(messages.admit(message)))
                             .toList()));
         }
         return new ElectLeadersResponse().setErrorCode(error.code()).setReplicaElectionResults(results);
     }
 
-    /** The error that stands for an outcome. */
+    /** Maps an outcome to its error code. */
     static ErrorCode error(ElectionOutcome outcome) {
         return switch (outcome) {
             case ELECTED -> ErrorCode.NONE;

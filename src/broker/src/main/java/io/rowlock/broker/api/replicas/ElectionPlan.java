@@ -19,16 +19,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one ElectLeaders request is about: the partitions to elect leaders for, and what it is told of the others. With Kafka's
- * messages. For one request; not thread-safe.
+ * Splits an ElectLeaders request into the partitions that need an election and those with an immediate error. Uses
+ * Kafka's messages. One instance per request; not thread-safe.
  */
 final class ElectionPlan {
 
     /**
-     * One partition of the answer.
+     * One partition of the response.
      *
      * @param id null where there is no such partition
-     * @param error what is known without an election; null where it is not
+     * @param error the error that is known without an election, or null
      */
     private record Entry(
             int index,
@@ -41,24 +41,27 @@ final class ElectionPlan {
     private final boolean named;
     private final List<Topic> topics = new ArrayList<>();
     private final Set<PartitionId> partitionsToElect = new HashSet<>();
-    private final ErrorMessageBudget reasons = new ErrorMessageBudget();
+    private final ErrorMessageBudget messages = new ErrorMessageBudget();
 
     private ElectionPlan(boolean named) {
         this.named = named;
     }
 
-    /** @param asked null for every partition that there is */
-    static ElectionPlan of(ElectionType type, MetadataImage now, @Nullable List<TopicPartitions> asked) {
-        ElectionPlan plan = new ElectionPlan(asked != null);
-        if (asked == null) {
+    /** @param requested null for all partitions */
+    static ElectionPlan of(ElectionType type, MetadataImage now, @Nullable List<TopicPartitions> requested) {
+        ElectionPlan plan = new ElectionPlan(requested != null);
+        if (requested == null) {
             now.topics().forEach(topic -> plan.addPartitionsNeedingElection(type, topic));
         } else {
-            asked.forEach(topic -> plan.add(type, now, topic));
+            requested.forEach(topic -> plan.add(type, now, topic));
         }
         return plan;
     }
 
-    /** Every topic, but only those partitions of it that lack the leader: as Kafka answers when none are named. */
+    /**
+     * Like Kafka's response to a request for all partitions: lists every topic, but only partitions that need an
+     * election.
+     */
     private void addPartitionsNeedingElection(ElectionType type, TopicInfo topic) {
         List<Entry> entries = new ArrayList<>();
         for (PartitionInfo partition : topic.partitions()) {
@@ -69,11 +72,11 @@ final class ElectionPlan {
         topics.add(new Topic(topic.name(), entries));
     }
 
-    private void add(ElectionType type, MetadataImage now, TopicPartitions asked) {
-        String name = asked.topic();
+    private void add(ElectionType type, MetadataImage now, TopicPartitions requested) {
+        String name = requested.topic();
         TopicInfo topic = now.topic(name);
-        List<Entry> entries = new ArrayList<>(asked.partitions().size());
-        for (int index : asked.partitions()) {
+        List<Entry> entries = new ArrayList<>(requested.partitions().size());
+        for (int index : requested.partitions()) {
             if (topic == null) {
                 entries.add(unknown(index, "No such topic as " + name));
             } else if (index < 0 || index >= topic.partitions().size()) {
@@ -82,7 +85,7 @@ final class ElectionPlan {
                 entries.add(toElect(topic, topic.partitions().get(index)));
             } else {
                 ErrorCode notNeeded = ErrorCode.ELECTION_NOT_NEEDED;
-                entries.add(new Entry(index, null, notNeeded, reasons.admit(notNeeded.defaultMessage())));
+                entries.add(new Entry(index, null, notNeeded, messages.admit(notNeeded.defaultMessage())));
             }
         }
         topics.add(new Topic(name, entries));
@@ -95,7 +98,7 @@ final class ElectionPlan {
     }
 
     private Entry unknown(int index, String message) {
-        return new Entry(index, null, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, reasons.admit(message));
+        return new Entry(index, null, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.admit(message));
     }
 
     private Entry toElect(TopicInfo topic, PartitionInfo partition) {
@@ -109,7 +112,7 @@ final class ElectionPlan {
         return partitionsToElect;
     }
 
-    /** @param outcomes for all that is wanted */
+    /** @param outcomes one for each of {@link #partitionsToElect} */
     ElectLeadersResponse response(Map<PartitionId, ElectionOutcome> outcomes) {
         List<ReplicaElectionResult> results = new ArrayList<>(topics.size());
         for (Topic topic : topics) {
@@ -128,9 +131,10 @@ final class ElectionPlan {
         PartitionId id = entry.id();
         if (error == null && id != null) {
             error = ElectLeadersHandler.error(outcomes.getOrDefault(id, ElectionOutcome.UNKNOWN_PARTITION));
-            message = error == ErrorCode.NONE ? null : reasons.admit(error.defaultMessage());
+            message = error == ErrorCode.NONE ? null : messages.admit(error.defaultMessage());
         }
-        // Somebody else may have elected the leader meanwhile: one who named nothing hears of what was lacking only.
+        // A concurrent election may have made this one unnecessary. A request for all partitions omits such a
+        // partition.
         if (error != null && (named || error != ErrorCode.ELECTION_NOT_NEEDED)) {
             partitions.add(new PartitionResult()
                     .setPartitionId(entry.index())

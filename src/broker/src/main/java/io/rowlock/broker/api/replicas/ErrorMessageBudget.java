@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages in one answer, which may repeat a long name from the request for each of many partitions: once they have
- * {@value #BYTES_MAX} bytes together, further errors come without one, and so does one whose message no string of the protocol
- * can hold. For one request; not thread-safe.
+ * Limits the error messages of one response, which may repeat a long name from the request for many partitions.
+ * Messages beyond a total of {@value #BYTES_MAX} bytes are dropped, as is one that is too long for a protocol string.
+ * One instance per request; not thread-safe.
  */
 final class ErrorMessageBudget {
 
@@ -14,7 +14,7 @@ final class ErrorMessageBudget {
 
     private int bytes;
 
-    /** The message, or null where there is none or no room for it. */
+    /** Returns the message if it fits, otherwise null. */
     @Nullable
     String admit(@Nullable String message) {
         int length = message == null ? 0 : ByteBufUtil.utf8Bytes(message);

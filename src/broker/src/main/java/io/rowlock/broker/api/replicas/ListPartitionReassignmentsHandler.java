@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * ListPartitionReassignments, version 0 (KIP-455): the partitions that move between nodes, of those that are asked for or of all.
- * Kafka leaves out what does not move, and what does not exist.
+ * ListPartitionReassignments, version 0 (KIP-455): lists the ongoing reassignments of the requested partitions, or of
+ * all. As in Kafka, unknown partitions are omitted.
  */
 public final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse> {
@@ -39,11 +39,11 @@ public final class ListPartitionReassignmentsHandler
             Consumer<ListPartitionReassignmentsResponse> reply) {
         MetadataImage now = image.get();
         List<OngoingTopicReassignment> found = new ArrayList<>();
-        List<ListPartitionReassignmentsTopics> asked = request.topics();
-        if (asked == null) {
+        List<ListPartitionReassignmentsTopics> requested = request.topics();
+        if (requested == null) {
             now.topics().forEach(topic -> add(found, topic, topic.partitions()));
         } else {
-            named(asked).forEach((name, indexes) -> {
+            named(requested).forEach((name, indexes) -> {
                 TopicInfo topic = now.topic(name);
                 if (topic != null) {
                     List<PartitionInfo> named = topic.partitions().stream()
@@ -57,9 +57,9 @@ public final class ListPartitionReassignmentsHandler
                 new ListPartitionReassignmentsResponse().setErrorMessage(null).setTopics(found));
     }
 
-    private static Map<String, Set<Integer>> named(List<ListPartitionReassignmentsTopics> asked) {
+    private static Map<String, Set<Integer>> named(List<ListPartitionReassignmentsTopics> requested) {
         Map<String, Set<Integer>> names = new LinkedHashMap<>();
-        asked.forEach(topic ->
+        requested.forEach(topic ->
                 names.computeIfAbsent(topic.name(), name -> new HashSet<>()).addAll(topic.partitionIndexes()));
         return names;
     }

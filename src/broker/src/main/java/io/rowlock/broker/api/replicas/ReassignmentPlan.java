@@ -19,17 +19,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one AlterPartitionReassignments request is about: where partitions are to go, and what it is told of the others. With
- * Kafka's messages. For one request; not thread-safe.
+ * Splits an AlterPartitionReassignments request into the changes for the store and the partitions with an immediate
+ * error. Uses Kafka's messages. One instance per request; not thread-safe.
  */
 final class ReassignmentPlan {
 
     private record PartitionError(ErrorCode error, @Nullable String message) {}
 
     /**
-     * One partition of the answer.
+     * One partition of the response.
      *
-     * @param refusal what is known without the store; null where {@code id} says what to ask it
+     * @param refusal the error that is known without the store; null if the store decides
      * @param predicted the outcome according to this node's metadata. It is reported if another entry replaces this one
      */
     private record Entry(
@@ -46,9 +46,9 @@ final class ReassignmentPlan {
     /** As in Kafka, each entry for a partition is checked against the state before the request, and the last valid one applies. */
     private final Map<PartitionId, Entry> applied = new LinkedHashMap<>();
 
-    private final ErrorMessageBudget reasons = new ErrorMessageBudget();
+    private final ErrorMessageBudget messages = new ErrorMessageBudget();
 
-    /** Decides on everything that needs no look at the store. */
+    /** Runs all checks that do not need the store. */
     ReassignmentPlan(MetadataImage now, List<ReassignableTopic> asked, boolean factorMayChange) {
         this.factorMayChange = factorMayChange;
         for (ReassignableTopic topic : asked) {
@@ -93,7 +93,7 @@ final class ReassignmentPlan {
         return new Entry(asked, null, 0, new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message), null);
     }
 
-    /** What to ask the store for. */
+    /** The reassignments to pass to the store. */
     Map<PartitionId, Reassignment> reassignments() {
         Map<PartitionId, Reassignment> wanted = new LinkedHashMap<>();
         applied.forEach(
@@ -101,7 +101,7 @@ final class ReassignmentPlan {
         return wanted;
     }
 
-    /** @param outcomes for all that is wanted */
+    /** @param outcomes one for each of {@link #reassignments} */
     List<ReassignableTopicResponse> answer(Map<PartitionId, ReassignmentOutcome> outcomes) {
         return answers(entry -> {
             PartitionError known = entry.refusal();
@@ -112,7 +112,7 @@ final class ReassignmentPlan {
         });
     }
 
-    /** Nobody knows what became of what is wanted. */
+    /** The response if the outcome of the store call is unknown. */
     List<ReassignableTopicResponse> failed(ErrorCode error, String message) {
         return answers(entry -> {
             PartitionError known = entry.refusal();
@@ -138,12 +138,12 @@ final class ReassignmentPlan {
         return new ReassignablePartitionResponse()
                 .setPartitionIndex(entry.asked().partitionIndex())
                 .setErrorCode(verdict.error().code())
-                .setErrorMessage(reasons.admit(verdict.message()));
+                .setErrorMessage(messages.admit(verdict.message()));
     }
 
     private static PartitionError refusal(Entry entry, @Nullable ReassignmentOutcome outcome) {
         if (outcome == null) {
-            throw new IllegalStateException("the store said nothing of " + entry.id());
+            throw new IllegalStateException("the store returned no outcome for " + entry.id());
         }
         List<Integer> replicas = entry.asked().replicas();
         return switch (outcome) {
@@ -157,10 +157,10 @@ final class ReassignmentPlan {
             case CANNOT_CANCEL ->
                 new PartitionError(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                        "It cannot be cancelled, because none of the former replicas that could lead is in sync: start one of"
-                                + " them, or have the partition moved elsewhere.");
+                        "The reassignment cannot be cancelled, because no original replica that could lead is in"
+                                + " the ISR. Start one of them, or reassign the partition to other brokers.");
             case UNKNOWN_PARTITION ->
-                new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "It was deleted meanwhile.");
+                new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The partition has been deleted.");
         };
     }
 }

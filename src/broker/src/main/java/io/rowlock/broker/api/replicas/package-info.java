@@ -1,4 +1,4 @@
-/** What tools ask and want of replicas: where their files are, who leads, where they shall be. */
+/** Admin handlers for replicas: log directories, producer state, leader elections and reassignments. */
 @NullMarked
 package io.rowlock.broker.api.replicas;
 

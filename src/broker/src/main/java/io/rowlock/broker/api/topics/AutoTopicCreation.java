@@ -18,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates topics because a client asked for their metadata. The client is told at once that they are not there yet, which it
- * takes as a reason to ask again. Thread-safe, never blocks; however many clients ask, a topic is created once.
+ * Creates the unknown topics of a Metadata request. The client immediately receives UNKNOWN_TOPIC_OR_PARTITION, and
+ * retries. Concurrent requests create a topic only once. Thread-safe and non-blocking.
  */
 public final class AutoTopicCreation {
 
-    /** Topics being created at once; what comes on top is created when its client asks again. */
+    /** The limit for concurrent creations. Further topics are created when their clients retry. */
     static final int IN_FLIGHT_MAX = 5_000;
 
     /** The share of one request, so that a client that names many topics leaves room for other clients. */
@@ -42,7 +42,7 @@ public final class AutoTopicCreation {
         this.random = random;
     }
 
-    /** Whether the node does it at all. */
+    /** Whether {@code auto.create.topics.enable} is on. */
     public boolean enabled() {
         return settings.autoCreateTopicsEnable();
     }
@@ -50,28 +50,28 @@ public final class AutoTopicCreation {
     /**
      * Starts to create topics that {@code image} does not have.
      *
-     * @return for each name the error to answer with: UNKNOWN_TOPIC_OR_PARTITION for what is being created, the reason for what
+     * @return the error for each name: UNKNOWN_TOPIC_OR_PARTITION while it is being created, or the reason why it
      *     cannot be
      */
     public Map<String, ErrorCode> request(Collection<String> names, MetadataImage image) {
         Map<String, ErrorCode> errors = new HashMap<>();
         List<NewTopic> wanted = new ArrayList<>();
         if (inFlight.size() >= IN_FLIGHT_MAX) {
-            // What exists may wait long to be served, for a disk perhaps; it needs no protection from a second
-            // creation.
+            // An existing topic may wait long for its logs, as on a slow disk. It can no longer be created twice, so
+            // drop it.
             inFlight.removeIf(name -> image.topic(name) != null);
         }
         TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat, creator.ignoresCase());
         long room = PER_REQUEST_MAX - names.stream().filter(inFlight::contains).count();
         for (String name : names) {
             errors.put(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-            // Kafka's own topics are not for clients to bring about: nothing here would fill them.
+            // Clients must not auto-create Kafka's internal topics, which Rowlock would never fill.
             if (TopicNames.isInternal(name) || name.equals(TopicNames.CLUSTER_METADATA) || inFlight.contains(name)) {
                 continue;
             }
             TopicDecision decision = planner.plan(name);
-            if (decision instanceof Reject refuse) {
-                errors.put(name, refuse.error());
+            if (decision instanceof Reject reject) {
+                errors.put(name, reject.error());
             } else if (decision instanceof Create create
                     && wanted.size() < room
                     && inFlight.size() < IN_FLIGHT_MAX
@@ -80,7 +80,7 @@ public final class AutoTopicCreation {
             }
         }
         if (creator.isDiskFull()) {
-            // Clients ask again and again: the disk's shortage is told once, not each time.
+            // Clients retry often. The full disk is logged once elsewhere, not for each attempt.
             wanted.forEach(topic -> inFlight.remove(topic.name()));
         } else if (!wanted.isEmpty()) {
             create(wanted);
@@ -99,18 +99,18 @@ public final class AutoTopicCreation {
         for (int i = 0; i < topics.size(); i++) {
             String name = topics.get(i).name();
             if (outcomes == null || failure != null) {
-                LOG.log(System.Logger.Level.WARNING, "Topic {0} could not be created on demand: {1}", name, failure);
-            } else if (outcomes.get(i) instanceof Outcome.Rejected refused) {
-                // Another node, or a client, was quicker: the topic is there, which is all that was wanted.
-                if (refused.rejection().error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+                LOG.log(System.Logger.Level.WARNING, "Topic {0} could not be auto-created: {1}", name, failure);
+            } else if (outcomes.get(i) instanceof Outcome.Rejected rejected) {
+                // If another node or client created the topic first, there is nothing to report.
+                if (rejected.rejection().error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "Topic {0} could not be created on demand: {1}",
+                            "Topic {0} could not be auto-created: {1}",
                             name,
-                            refused.rejection().message());
+                            rejected.rejection().message());
                 }
             } else {
-                LOG.log(System.Logger.Level.INFO, "Topic {0} was created on demand", name);
+                LOG.log(System.Logger.Level.INFO, "Topic {0} was auto-created", name);
             }
         }
     }

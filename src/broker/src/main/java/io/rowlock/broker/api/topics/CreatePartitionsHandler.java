@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** CreatePartitions, versions 0 to 3. New partitions are reported as created when this node serves its part of them. */
+/** CreatePartitions, versions 0 to 3. Reports success when this node serves its replicas of the new partitions. */
 public final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
 
     private final PartitionAdder adder;
@@ -29,62 +29,63 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     @Override
     public void handle(
             RequestContext context, CreatePartitionsRequest request, Consumer<CreatePartitionsResponse> reply) {
-        Map<String, CreatePartitionsTopic> wishes = new LinkedHashMap<>();
+        Map<String, CreatePartitionsTopic> requestedTopics = new LinkedHashMap<>();
         Set<String> duplicates = new HashSet<>();
         for (CreatePartitionsTopic topic : request.topics()) {
-            if (wishes.putIfAbsent(topic.name(), topic) != null) {
+            if (requestedTopics.putIfAbsent(topic.name(), topic) != null) {
                 duplicates.add(topic.name());
             }
         }
-        Map<CreatePartitionsTopic, PartitionsDecision> decisions = adder.decide(wishes.values().stream()
-                .filter(wish -> !duplicates.contains(wish.name()))
+        Map<CreatePartitionsTopic, PartitionsDecision> decisions = adder.decide(requestedTopics.values().stream()
+                .filter(requested -> !duplicates.contains(requested.name()))
                 .toList());
-        Map<String, Reject> refusals = new HashMap<>();
-        duplicates.forEach(name -> refusals.put(name, new Reject(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
-        decisions.forEach((wish, decision) -> {
-            if (decision instanceof Reject refusal) {
-                refusals.put(wish.name(), refusal);
+        Map<String, Reject> rejections = new HashMap<>();
+        duplicates.forEach(
+                name -> rejections.put(name, new Reject(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
+        decisions.forEach((requested, decision) -> {
+            if (decision instanceof Reject rejection) {
+                rejections.put(requested.name(), rejection);
             }
         });
-        if (request.validateOnly() || refusals.size() == wishes.size()) {
-            reply.accept(response(wishes.keySet(), refusals));
+        if (request.validateOnly() || rejections.size() == requestedTopics.size()) {
+            reply.accept(response(requestedTopics.keySet(), rejections));
             return;
         }
         Deadline.limit(
                         adder.add(decisions)
-                                .handle((refused, failure) ->
-                                        failure == null ? refused : all(decisions, StoreErrors.toRejection(failure))),
+                                .handle((rejected, failure) ->
+                                        failure == null ? rejected : all(decisions, StoreErrors.toRejection(failure))),
                         context.scheduler(),
                         Deadline.ofMillis(request.timeoutMs()),
                         () -> all(decisions, timedOut(request.timeoutMs())))
-                .thenAccept(refused -> {
-                    refused.forEach(refusals::putIfAbsent);
-                    reply.accept(response(wishes.keySet(), refusals));
+                .thenAccept(rejected -> {
+                    rejected.forEach(rejections::putIfAbsent);
+                    reply.accept(response(requestedTopics.keySet(), rejections));
                 });
     }
 
     private static Reject timedOut(int timeoutMs) {
         return new Reject(
                 ErrorCode.REQUEST_TIMED_OUT,
-                "The partitions are not there and served after " + timeoutMs + " ms; they may yet be.");
+                "Creating the partitions timed out after " + timeoutMs + " ms. They may still be created.");
     }
 
-    private static Map<String, Reject> all(Map<CreatePartitionsTopic, PartitionsDecision> decisions, Reject refusal) {
-        Map<String, Reject> refusals = new HashMap<>();
-        decisions.keySet().forEach(wish -> refusals.put(wish.name(), refusal));
-        return refusals;
+    private static Map<String, Reject> all(Map<CreatePartitionsTopic, PartitionsDecision> decisions, Reject rejection) {
+        Map<String, Reject> rejections = new HashMap<>();
+        decisions.keySet().forEach(requested -> rejections.put(requested.name(), rejection));
+        return rejections;
     }
 
-    private static CreatePartitionsResponse response(Set<String> topics, Map<String, Reject> refusals) {
+    private static CreatePartitionsResponse response(Set<String> topics, Map<String, Reject> rejections) {
         List<CreatePartitionsTopicResult> results = new ArrayList<>(topics.size());
         for (String topic : topics) {
             CreatePartitionsTopicResult result =
                     new CreatePartitionsTopicResult().setName(topic).setErrorMessage(null);
-            Reject refusal = refusals.get(topic);
+            Reject rejection = rejections.get(topic);
             results.add(
-                    refusal == null
+                    rejection == null
                             ? result
-                            : result.setErrorCode(refusal.error().code()).setErrorMessage(refusal.message()));
+                            : result.setErrorCode(rejection.error().code()).setErrorMessage(rejection.message()));
         }
         return new CreatePartitionsResponse().setResults(results);
     }

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** CreateTopics, versions 2 to 7. A topic is reported as created when this node serves its part of it. */
+/** CreateTopics, versions 2 to 7. Reports success when this node serves its replicas of the topic. */
 public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
 
     /** The limit of Kafka's controller. It also bounds the transaction of one topic, which is never split. */
@@ -60,8 +60,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             execute(context, request, decisions, limit, reply);
             return;
         }
-        long askedNanos = clock.monotonicNanos();
-        // Nodes may have joined a moment ago, and clients take this refusal for final.
+        long startNanos = clock.monotonicNanos();
+        // Nodes may have just joined, and clients do not retry this error. So check again with the latest metadata.
         Deadline.limit(
                         creator.newest(known)
                                 .handle((newest, failure) -> failure == null
@@ -71,22 +71,22 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                         limit,
                         () -> undecided(decisions, timedOut(request.timeoutMs())))
                 .thenAccept(decided -> {
-                    Duration left = limit.minusNanos(clock.monotonicNanos() - askedNanos);
+                    Duration left = limit.minusNanos(clock.monotonicNanos() - startNanos);
                     execute(context, request, decided, left, reply);
                 });
     }
 
     private static boolean lacksNodes(TopicDecision decision) {
-        return decision instanceof Reject refusal
-                && (refusal.error() == ErrorCode.INVALID_REPLICATION_FACTOR
-                        || refusal.error() == ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+        return decision instanceof Reject rejection
+                && (rejection.error() == ErrorCode.INVALID_REPLICATION_FACTOR
+                        || rejection.error() == ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
-    /** What could become of the topics is told {@code refusal}: the whole request is to be sent again. */
-    private static Map<String, TopicDecision> undecided(Map<String, TopicDecision> decisions, Reject refusal) {
+    /** Gives the error to each topic that might still be created, so that the client retries the whole request. */
+    private static Map<String, TopicDecision> undecided(Map<String, TopicDecision> decisions, Reject rejection) {
         Map<String, TopicDecision> undecided = new LinkedHashMap<>(decisions);
         undecided.replaceAll(
-                (name, decision) -> decision instanceof Create || lacksNodes(decision) ? refusal : decision);
+                (name, decision) -> decision instanceof Create || lacksNodes(decision) ? rejection : decision);
         return undecided;
     }
 
@@ -96,10 +96,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             Map<String, TopicDecision> decisions,
             Duration limit,
             Consumer<CreateTopicsResponse> reply) {
-        CreateTopicsResponseBuilder answer = new CreateTopicsResponseBuilder(settings.get(), decisions);
-        List<NewTopic> wanted = answer.topicsToCreate();
+        CreateTopicsResponseBuilder builder = new CreateTopicsResponseBuilder(settings.get(), decisions);
+        List<NewTopic> wanted = builder.topicsToCreate();
         if (request.validateOnly() || wanted.isEmpty()) {
-            reply.accept(answer.validated());
+            reply.accept(builder.validated());
             return;
         }
         Deadline.limit(
@@ -110,10 +110,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                         context.scheduler(),
                         limit,
                         () -> allRejected(wanted, timedOut(request.timeoutMs())))
-                .thenAccept(outcomes -> reply.accept(answer.created(outcomes)));
+                .thenAccept(outcomes -> reply.accept(builder.created(outcomes)));
     }
 
-    /** What becomes of each name, in the order of the request. */
+    /** The decision for each topic, in request order. */
     private Map<String, TopicDecision> decide(CreateTopicsRequest request, MetadataImage cluster) {
         Set<String> duplicates = duplicates(request.topics());
         Reject tooMany = partitions(request) > PARTITIONS_PER_REQUEST_MAX
@@ -174,12 +174,12 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     private static Reject timedOut(int timeoutMs) {
         return new Reject(
                 ErrorCode.REQUEST_TIMED_OUT,
-                "The topic is not there and served after " + timeoutMs + " ms; it may yet be.");
+                "Creating the topic timed out after " + timeoutMs + " ms. It may still be created.");
     }
 
-    private static List<Outcome> allRejected(List<NewTopic> topics, Reject refusal) {
+    private static List<Outcome> allRejected(List<NewTopic> topics, Reject rejection) {
         List<Outcome> outcomes = new ArrayList<>(topics.size());
-        topics.forEach(topic -> outcomes.add(new Outcome.Rejected(refusal)));
+        topics.forEach(topic -> outcomes.add(new Outcome.Rejected(rejection)));
         return outcomes;
     }
 }

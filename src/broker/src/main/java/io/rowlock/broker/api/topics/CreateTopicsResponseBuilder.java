@@ -15,7 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the response to CreateTopics from what was decided and what came of it. */
+/** Builds a CreateTopics response from the planned decisions and the outcomes of the creation. */
 final class CreateTopicsResponseBuilder {
 
     private final BrokerSettings settings;
@@ -26,7 +26,7 @@ final class CreateTopicsResponseBuilder {
         this.decisions = decisions;
     }
 
-    /** What is to be created, in order. */
+    /** The topics to create, in order. */
     List<NewTopic> topicsToCreate() {
         List<NewTopic> wanted = new ArrayList<>();
         for (TopicDecision decision : decisions.values()) {
@@ -37,26 +37,28 @@ final class CreateTopicsResponseBuilder {
         return wanted;
     }
 
-    /** The response where nothing is created, because nothing may be or only the check was asked for. */
+    /** The response if nothing is created, because all topics were rejected or the request only validates. */
     CreateTopicsResponse validated() {
         List<CreatableTopicResult> results = new ArrayList<>(decisions.size());
-        decisions.forEach((name, decision) ->
-                results.add(decision instanceof Create create ? success(create) : refusal(name, (Reject) decision)));
+        decisions.forEach((name, decision) -> results.add(
+                decision instanceof Create create ? success(create) : errorResult(name, (Reject) decision)));
         return new CreateTopicsResponse().setTopics(results);
     }
 
-    /** The response where {@code outcomes} came of what was {@link #topicsToCreate}. */
+    /** The response for the {@code outcomes} of {@link #topicsToCreate}. */
     CreateTopicsResponse created(List<Outcome> outcomes) {
         List<CreatableTopicResult> results = new ArrayList<>(decisions.size());
         Iterator<Outcome> next = outcomes.iterator();
         decisions.forEach((name, decision) -> results.add(
-                decision instanceof Create create ? result(create, next.next()) : refusal(name, (Reject) decision)));
+                decision instanceof Create create
+                        ? result(create, next.next())
+                        : errorResult(name, (Reject) decision)));
         return new CreateTopicsResponse().setTopics(results);
     }
 
     private CreatableTopicResult result(Create create, Outcome outcome) {
-        if (outcome instanceof Outcome.Rejected refused) {
-            return refusal(create.topic().name(), refused.rejection());
+        if (outcome instanceof Outcome.Rejected rejected) {
+            return errorResult(create.topic().name(), rejected.rejection());
         }
         return success(create).setTopicId(((Outcome.Created) outcome).id());
     }
@@ -78,10 +80,10 @@ final class CreateTopicsResponseBuilder {
                 .setConfigs(configs);
     }
 
-    private static CreatableTopicResult refusal(String name, Reject refusal) {
+    private static CreatableTopicResult errorResult(String name, Reject rejection) {
         return new CreatableTopicResult()
                 .setName(name)
-                .setErrorCode(refusal.error().code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(rejection.error().code())
+                .setErrorMessage(rejection.message());
     }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Gives something that may take long only so much time. */
+/** Applies a timeout to an asynchronous operation. */
 public final class Deadline {
 
     private Deadline() {}
@@ -27,7 +27,7 @@ public final class Deadline {
         return result;
     }
 
-    /** Kafka's timeouts come as int; a negative one leaves no time. */
+    /** Converts a request's timeout. A negative one becomes 0. */
     public static Duration ofMillis(int timeoutMs) {
         return Duration.ofMillis(Math.max(0, timeoutMs));
     }

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics a DeleteTopics request means, decided by one image of the cluster: every topic by its id, so that a topic
- * recreated meanwhile under the same name stays. With Kafka's errors and messages.
+ * Resolves the topics of a DeleteTopics request to ids, in one metadata image. A topic that is re-created under the
+ * same name meanwhile is therefore not deleted. Uses Kafka's errors and messages.
  */
 final class DeletePlan {
 
@@ -29,7 +29,7 @@ final class DeletePlan {
     /**
      * A topic to be deleted.
      *
-     * @param byName whether the client named it
+     * @param byName whether the request identified it by name
      */
     record Target(String name, UUID id, boolean byName) {}
 
@@ -38,14 +38,15 @@ final class DeletePlan {
 
     private DeletePlan() {}
 
-    /** @param earlier the topic of that name whose deletion was tried, with unknown outcome; or null */
-    static DeletePlan of(List<DeleteTopicState> asked, MetadataImage image, Function<String, @Nullable UUID> earlier) {
+    /** @param earlier maps a name to the id of an earlier deletion with an unknown outcome, or to null */
+    static DeletePlan of(
+            List<DeleteTopicState> requested, MetadataImage image, Function<String, @Nullable UUID> earlier) {
         DeletePlan plan = new DeletePlan();
         Set<String> names = new LinkedHashSet<>();
         Set<String> duplicateNames = new LinkedHashSet<>();
         Set<UUID> ids = new LinkedHashSet<>();
         Set<UUID> duplicateIds = new LinkedHashSet<>();
-        for (DeleteTopicState topic : asked) {
+        for (DeleteTopicState topic : requested) {
             String name = topic.name();
             boolean hasId = !topic.topicId().equals(NO_ID);
             if (name == null && !hasId) {
@@ -121,7 +122,7 @@ final class DeletePlan {
         return List.copyOf(targets.values());
     }
 
-    /** The response where {@code outcomes} came of the {@link #targets}. */
+    /** The response for the {@code outcomes} of the {@link #targets}. */
     DeleteTopicsResponse response(List<TopicDeleter.Outcome> outcomes) {
         List<DeletableTopicResult> results = new ArrayList<>(rejected);
         int i = 0;
@@ -140,11 +141,11 @@ final class DeletePlan {
         return new DeleteTopicsResponse().setResponses(results);
     }
 
-    /** The response that refuses everything for one reason. */
-    static DeleteTopicsResponse rejectAll(List<DeleteTopicState> asked, Reject refusal) {
-        List<DeletableTopicResult> results = new ArrayList<>(asked.size());
-        for (DeleteTopicState topic : asked) {
-            results.add(result(topic.name(), topic.topicId(), refusal.error(), refusal.message()));
+    /** The response that rejects all topics with one error. */
+    static DeleteTopicsResponse rejectAll(List<DeleteTopicState> requested, Reject rejection) {
+        List<DeletableTopicResult> results = new ArrayList<>(requested.size());
+        for (DeleteTopicState topic : requested) {
+            results.add(result(topic.name(), topic.topicId(), rejection.error(), rejection.message()));
         }
         return new DeleteTopicsResponse().setResponses(results);
     }

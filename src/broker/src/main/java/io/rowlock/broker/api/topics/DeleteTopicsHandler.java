@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** DeleteTopics, versions 1 to 6. A topic is reported as deleted when it is gone from this node too. */
+/** DeleteTopics, versions 1 to 6. Reports success when this node has deleted its replicas too. */
 public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest, DeleteTopicsResponse> {
 
     private static final short TOPIC_ID_VERSION = 6;
@@ -34,17 +34,17 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
 
     @Override
     public void handle(RequestContext context, DeleteTopicsRequest request, Consumer<DeleteTopicsResponse> reply) {
-        List<DeleteTopicState> asked = context.apiVersion() >= TOPIC_ID_VERSION
+        List<DeleteTopicState> requested = context.apiVersion() >= TOPIC_ID_VERSION
                 ? request.topics()
                 : request.topicNames().stream()
                         .map(name -> new DeleteTopicState().setName(name))
                         .toList();
-        DeletePlan plan = DeletePlan.of(asked, image.get(), deleter::earlierDeletion);
+        DeletePlan plan = DeletePlan.of(requested, image.get(), deleter::earlierDeletion);
         if (!settings.deleteTopicEnable()) {
             ErrorCode error = context.apiVersion() >= DELETION_DISABLED_VERSION
                     ? ErrorCode.TOPIC_DELETION_DISABLED
                     : ErrorCode.INVALID_REQUEST;
-            reply.accept(DeletePlan.rejectAll(asked, new Reject(error, "Topic deletion is disabled.")));
+            reply.accept(DeletePlan.rejectAll(requested, new Reject(error, "Topic deletion is disabled.")));
             return;
         }
         List<DeletePlan.Target> targets = plan.targets();
@@ -63,12 +63,13 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
 
     private static Reject timedOut(int timeoutMs) {
         return new Reject(
-                ErrorCode.REQUEST_TIMED_OUT, "The topic is not gone after " + timeoutMs + " ms; it may yet go.");
+                ErrorCode.REQUEST_TIMED_OUT,
+                "Deleting the topic timed out after " + timeoutMs + " ms. It may still be deleted.");
     }
 
-    private static List<TopicDeleter.Outcome> all(List<DeletePlan.Target> targets, Reject refusal) {
+    private static List<TopicDeleter.Outcome> all(List<DeletePlan.Target> targets, Reject rejection) {
         List<TopicDeleter.Outcome> outcomes = new ArrayList<>(targets.size());
-        targets.forEach(target -> outcomes.add(new TopicDeleter.Outcome.Rejected(refusal)));
+        targets.forEach(target -> outcomes.add(new TopicDeleter.Outcome.Rejected(rejection)));
         return outcomes;
     }
 }

@@ -19,10 +19,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings partitions into topics that there are. Thread-safe, never blocks. */
+/** Adds partitions to existing topics. Thread-safe and non-blocking. */
 public final class PartitionAdder {
 
-    /** How often a wish is decided anew because somebody else added partitions to the topic meanwhile. */
+    /** The maximum attempts if concurrent requests change the topic's partition count. */
     static final int ATTEMPTS_MAX = 5;
 
     private final MetadataStore store;
@@ -32,7 +32,7 @@ public final class PartitionAdder {
     private final Supplier<@Nullable String> shortage;
     private final UnknownOutcomes<NewPartitions> unknown;
 
-    /** @param shortage why this node has no room for more, or null */
+    /** @param shortage supplies the reason why this node's disk is full, or null */
     public PartitionAdder(
             MetadataStore store,
             Supplier<MetadataImage> image,
@@ -48,27 +48,28 @@ public final class PartitionAdder {
         this.unknown = new UnknownOutcomes<>(clock);
     }
 
-    /** What becomes of each wish, by the cluster as it is now and with nothing added yet. No topic stands twice. */
-    Map<CreatePartitionsTopic, PartitionsDecision> decide(List<CreatePartitionsTopic> wishes) {
+    /** Plans each topic against the current metadata, without changing anything. No topic may appear twice. */
+    Map<CreatePartitionsTopic, PartitionsDecision> decide(List<CreatePartitionsTopic> requestedTopics) {
         PartitionsPlanner planner = new PartitionsPlanner(image.get(), random);
         // The limit is checked first, because planning takes memory for each partition.
         boolean tooMany =
-                wishes.stream().mapToLong(planner::additional).sum() > CreateTopicsHandler.PARTITIONS_PER_REQUEST_MAX;
+                requestedTopics.stream().mapToLong(planner::additional).sum()
+                        > CreateTopicsHandler.PARTITIONS_PER_REQUEST_MAX;
         Map<CreatePartitionsTopic, PartitionsDecision> decisions = new LinkedHashMap<>();
-        for (CreatePartitionsTopic wish : wishes) {
+        for (CreatePartitionsTopic requested : requestedTopics) {
             decisions.put(
-                    wish,
-                    tooMany && planner.additional(wish) > 0
+                    requested,
+                    tooMany && planner.additional(requested) > 0
                             ? new Reject(
                                     ErrorCode.POLICY_VIOLATION, "Excessively large number of partitions per request.")
-                            : planner.plan(wish, unknown.find(wish.name())));
+                            : planner.plan(requested, unknown.find(requested.name())));
         }
         return decisions;
     }
 
     /**
-     * Adds what was decided on, and completes when this node serves it, with the refusals by the topic's name: what is not
-     * among them is there. Fails as the store does, and then remembers: who wishes for the same again is told that it is done.
+     * Adds the planned partitions, and completes when this node serves them. The result maps rejected topics to their
+     * errors. If the store fails, the attempt is remembered, so that a retry of the request succeeds.
      */
     CompletionStage<Map<String, Reject>> add(Map<CreatePartitionsTopic, PartitionsDecision> decisions) {
         return add(decisions, 1);
@@ -76,44 +77,44 @@ public final class PartitionAdder {
 
     private CompletionStage<Map<String, Reject>> add(
             Map<CreatePartitionsTopic, PartitionsDecision> decisions, int round) {
-        Map<String, Reject> refusals = new LinkedHashMap<>();
-        List<CreatePartitionsTopic> wishes = new ArrayList<>();
+        Map<String, Reject> rejections = new LinkedHashMap<>();
+        List<CreatePartitionsTopic> requestedTopics = new ArrayList<>();
         List<NewPartitions> additions = new ArrayList<>();
         String noRoom = shortage.get();
-        decisions.forEach((wish, decision) -> {
-            if (decision instanceof Reject refusal) {
-                refusals.put(wish.name(), refusal);
+        decisions.forEach((requested, decision) -> {
+            if (decision instanceof Reject rejection) {
+                rejections.put(requested.name(), rejection);
             } else if (noRoom != null) {
-                refusals.put(wish.name(), new Reject(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
+                rejections.put(requested.name(), new Reject(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
             } else if (decision instanceof PartitionsDecision.Add add) {
-                wishes.add(wish);
+                requestedTopics.add(requested);
                 additions.add(add.partitions());
             }
         });
-        if (wishes.isEmpty()) {
-            return CompletableFuture.completedFuture(refusals);
+        if (requestedTopics.isEmpty()) {
+            return CompletableFuture.completedFuture(rejections);
         }
         return store.addPartitions(additions)
                 .whenComplete((results, failure) -> {
                     if (failure != null) {
-                        for (int i = 0; i < wishes.size(); i++) {
-                            unknown.remember(wishes.get(i).name(), additions.get(i));
+                        for (int i = 0; i < requestedTopics.size(); i++) {
+                            unknown.remember(requestedTopics.get(i).name(), additions.get(i));
                         }
                     }
                 })
-                .thenCompose(results -> settle(wishes, additions, results, refusals, round));
+                .thenCompose(results -> settle(requestedTopics, additions, results, rejections, round));
     }
 
     private CompletionStage<Map<String, Reject>> settle(
-            List<CreatePartitionsTopic> wishes,
+            List<CreatePartitionsTopic> requestedTopics,
             List<NewPartitions> additions,
             List<AddPartitionsResult> results,
-            Map<String, Reject> refusals,
+            Map<String, Reject> rejections,
             int round) {
-        List<CreatePartitionsTopic> anew = new ArrayList<>();
+        List<CreatePartitionsTopic> retries = new ArrayList<>();
         long version = 0;
-        for (int i = 0; i < wishes.size(); i++) {
-            String name = wishes.get(i).name();
+        for (int i = 0; i < requestedTopics.size(); i++) {
+            String name = requestedTopics.get(i).name();
             NewPartitions tried = additions.get(i);
             AddPartitionsResult result = results.get(i);
             if (result instanceof AddPartitionsResult.Added added) {
@@ -121,36 +122,39 @@ public final class PartitionAdder {
             } else if (result instanceof AddPartitionsResult.CountDiffers differs) {
                 version = Math.max(version, differs.version());
                 if (!tried.equals(unknown.find(name)) || differs.count() != tried.countAfter()) {
-                    anew.add(wishes.get(i));
+                    retries.add(requestedTopics.get(i));
                 }
             } else {
-                refusals.put(name, new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
+                rejections.put(name, new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
             }
             unknown.forget(name);
         }
         if (version == 0) {
-            return CompletableFuture.completedFuture(refusals);
+            return CompletableFuture.completedFuture(rejections);
         }
         return served.await(
                         version,
-                        wishes.stream().map(CreatePartitionsTopic::name).toList())
-                .thenCompose(done -> retry(anew, round))
+                        requestedTopics.stream()
+                                .map(CreatePartitionsTopic::name)
+                                .toList())
+                .thenCompose(done -> retry(retries, round))
                 .thenApply(later -> {
-                    refusals.putAll(later);
-                    return refusals;
+                    rejections.putAll(later);
+                    return rejections;
                 });
     }
 
-    /** What somebody else changed is decided anew, by what it is now. */
-    private CompletionStage<Map<String, Reject>> retry(List<CreatePartitionsTopic> wishes, int round) {
+    /** Plans topics that changed concurrently again, against the current metadata. */
+    private CompletionStage<Map<String, Reject>> retry(List<CreatePartitionsTopic> requestedTopics, int round) {
         if (round < ATTEMPTS_MAX) {
-            return add(decide(wishes), round + 1);
+            return add(decide(requestedTopics), round + 1);
         }
-        Map<String, Reject> refusals = new LinkedHashMap<>();
-        wishes.forEach(wish -> refusals.put(
-                wish.name(),
+        Map<String, Reject> rejections = new LinkedHashMap<>();
+        requestedTopics.forEach(requested -> rejections.put(
+                requested.name(),
                 new Reject(
-                        ErrorCode.INVALID_PARTITIONS, "Others add partitions to the topic all the time; try again.")));
-        return CompletableFuture.completedFuture(refusals);
+                        ErrorCode.INVALID_PARTITIONS,
+                        "Concurrent requests keep changing the topic's partition count. Try again.")));
+        return CompletableFuture.completedFuture(rejections);
     }
 }

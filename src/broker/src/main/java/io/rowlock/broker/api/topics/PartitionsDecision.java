@@ -2,9 +2,9 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.cluster.store.NewPartitions;
 
-/** What follows from the wish that a topic have more partitions: that, or a refusal. */
+/** The decision for one topic of a CreatePartitions request: partitions to add, or a rejection. */
 sealed interface PartitionsDecision permits PartitionsDecision.Add, TopicDecision.Reject {
 
-    /** They may be added like this. */
+    /** The partitions to add. */
     record Add(NewPartitions partitions) implements PartitionsDecision {}
 }

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides, by one image of the cluster and without I/O, what becomes of the wish that a topic have more partitions; with
- * Kafka's errors and messages.
+ * Validates and plans the topics of a CreatePartitions request against one metadata image, without I/O. Uses Kafka's
+ * errors and messages.
  */
 final class PartitionsPlanner {
 
@@ -28,38 +28,38 @@ final class PartitionsPlanner {
         this.placement = new Placement(image);
     }
 
-    /** How many partitions the wish is for; 0 if it is for none. */
-    long additional(CreatePartitionsTopic wish) {
-        TopicInfo topic = image.topic(wish.name());
+    /** The number of partitions that the request would add, at least 0. */
+    long additional(CreatePartitionsTopic requested) {
+        TopicInfo topic = image.topic(requested.name());
         return topic == null
                 ? 0
-                : Math.max(0L, (long) wish.count() - topic.partitions().size());
+                : Math.max(0L, (long) requested.count() - topic.partitions().size());
     }
 
-    /** @param earlier what an earlier try of the same request may have added, with unknown outcome; or null */
-    PartitionsDecision plan(CreatePartitionsTopic wish, @Nullable NewPartitions earlier) {
-        TopicInfo topic = image.topic(wish.name());
+    /** @param earlier the partitions of an earlier attempt with an unknown outcome, or null */
+    PartitionsDecision plan(CreatePartitionsTopic requested, @Nullable NewPartitions earlier) {
+        TopicInfo topic = image.topic(requested.name());
         if (topic == null) {
             return new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
         }
         int count = topic.partitions().size();
-        if (earlier != null && earlier.topicId().equals(topic.id()) && earlier.countAfter() == wish.count()) {
+        if (earlier != null && earlier.topicId().equals(topic.id()) && earlier.countAfter() == requested.count()) {
             return new PartitionsDecision.Add(earlier);
         }
-        if (wish.count() <= count) {
+        if (requested.count() <= count) {
             return new Reject(
                     ErrorCode.INVALID_PARTITIONS,
-                    wish.count() == count
+                    requested.count() == count
                             ? "Topic already has " + count + " partition(s)."
-                            : "The topic " + wish.name() + " currently has " + count + " partition(s); " + wish.count()
-                                    + " would not be an increase.");
+                            : "The topic " + requested.name() + " currently has " + count + " partition(s); "
+                                    + requested.count() + " would not be an increase.");
         }
-        List<CreatePartitionsAssignment> assignments = wish.assignments();
+        List<CreatePartitionsAssignment> assignments = requested.assignments();
         return assignments == null
-                ? placed(topic, wish.count() - count)
+                ? placed(topic, requested.count() - count)
                 : assigned(
                         topic,
-                        wish.count() - count,
+                        requested.count() - count,
                         assignments.stream()
                                 .map(CreatePartitionsAssignment::brokerIds)
                                 .toList());
@@ -71,11 +71,11 @@ final class PartitionsPlanner {
 
     private PartitionsDecision placed(TopicInfo topic, int additional) {
         int replicationFactor = replicationFactor(topic);
-        Reject refusal = placement.checkReplicationFactor(replicationFactor);
+        Reject rejection = placement.checkReplicationFactor(replicationFactor);
         List<List<Integer>> existing =
                 topic.partitions().stream().map(PartitionInfo::targetReplicas).toList();
-        return refusal != null
-                ? refusal
+        return rejection != null
+                ? rejection
                 : add(topic, placement.spread(existing, additional, replicationFactor, random));
     }
 
@@ -86,8 +86,8 @@ final class PartitionsPlanner {
                     "Attempted to add " + additional + " additional partition(s), but only " + replicas.size()
                             + " assignment(s) were specified.");
         }
-        Reject refusal = placement.checkAdded(topic.partitions().size(), replicas, replicationFactor(topic));
-        return refusal != null ? refusal : add(topic, replicas);
+        Reject rejection = placement.checkAdded(topic.partitions().size(), replicas, replicationFactor(topic));
+        return rejection != null ? rejection : add(topic, replicas);
     }
 
     private static PartitionsDecision add(TopicInfo topic, List<List<Integer>> replicas) {

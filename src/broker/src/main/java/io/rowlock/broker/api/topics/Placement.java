@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which nodes hold new partitions, or checks what the client decided. */
+/** Assigns the replicas of new partitions to nodes, or validates a manual assignment. */
 public final class Placement {
 
     private final MetadataImage image;
@@ -28,7 +28,7 @@ public final class Placement {
                 .toList();
     }
 
-    /** Why there can be no partitions with so many (1 or more) replicas; null if there can. */
+    /** Returns the error if this replication factor (1 or more) cannot be reached, otherwise null. */
     @Nullable
     Reject checkReplicationFactor(int replicationFactor) {
         String reason = null;
@@ -65,24 +65,24 @@ public final class Placement {
         return over.place(existing, partitions, replicationFactor);
     }
 
-    /** Why the client's own assignment cannot be; null if it can. */
+    /** Returns the error for an invalid manual assignment, otherwise null. */
     @Nullable
     Reject checkManual(List<CreatableReplicaAssignment> assignments) {
         Set<Integer> seen = new HashSet<>();
         int firstSize = assignments.get(0).brokerIds().size();
         for (CreatableReplicaAssignment assignment : assignments) {
             if (!seen.add(assignment.partitionIndex())) {
-                return refused(
+                return invalidAssignment(
                         "Found multiple manual partition assignments for partition " + assignment.partitionIndex());
             }
             String problem = problem(assignment.partitionIndex(), assignment.brokerIds(), firstSize);
             if (problem != null) {
-                return refused(problem);
+                return invalidAssignment(problem);
             }
         }
         for (int i = 0; i < assignments.size(); i++) {
             if (!seen.contains(i)) {
-                return refused("partitions should be a consecutive 0-based integer sequence");
+                return invalidAssignment("partitions should be a consecutive 0-based integer sequence");
             }
         }
         return null;
@@ -96,16 +96,16 @@ public final class Placement {
     }
 
     /**
-     * Why the client's own assignment of new partitions, from {@code firstIndex} on, cannot be; null if it can.
+     * Returns the error for an invalid manual assignment of partitions from {@code firstIndex} on, otherwise null.
      *
-     * @param replicationFactor of the partitions that the topic has
+     * @param replicationFactor that of the topic's existing partitions
      */
     @Nullable
     Reject checkAdded(int firstIndex, List<List<Integer>> replicas, int replicationFactor) {
         for (int i = 0; i < replicas.size(); i++) {
             String problem = problem(firstIndex + i, replicas.get(i), replicationFactor);
             if (problem != null) {
-                return refused(problem);
+                return invalidAssignment(problem);
             }
         }
         return null;
@@ -128,7 +128,7 @@ public final class Placement {
         return null;
     }
 
-    /** Why no partition can have these replicas, however many others have; null if one can. */
+    /** Returns the error if this replica list is invalid for any replication factor, otherwise null. */
     public static @Nullable String problem(MetadataImage image, List<Integer> nodes) {
         if (nodes.isEmpty()) {
             return "The manual partition assignment includes an empty replica list.";
@@ -146,7 +146,7 @@ public final class Placement {
         return null;
     }
 
-    private static Reject refused(String message) {
+    private static Reject invalidAssignment(String message) {
         return new Reject(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
     }
 }

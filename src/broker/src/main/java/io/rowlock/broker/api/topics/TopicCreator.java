@@ -17,13 +17,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings decided topics into the cluster. Thread-safe, never blocks. */
+/** Creates planned topics in the metadata store. Thread-safe and non-blocking. */
 public final class TopicCreator {
 
-    /** How it ended for one topic. */
+    /** The outcome for one topic. */
     sealed interface Outcome {
 
-        /** It is there, and this node serves what it holds of it. */
+        /** The topic exists, and this node serves its replicas. */
         record Created(UUID id) implements Outcome {}
 
         record Rejected(Reject rejection) implements Outcome {}
@@ -35,7 +35,9 @@ public final class TopicCreator {
     private final boolean ignoresCase;
     private final UnknownOutcomes<NewTopic> unknown;
 
-    /** @param shortage why this node has no room for more, or null: a topic takes some of the disk even while it is empty */
+    /**
+     * @param shortage supplies the reason why this node's disk is full, or null. Even an empty topic needs disk space
+     */
     public TopicCreator(MetadataStore store, ServedTopics served, Clock clock, Supplier<@Nullable String> shortage) {
         this(store, served, clock, shortage, false);
     }
@@ -59,36 +61,36 @@ public final class TopicCreator {
         return ignoresCase;
     }
 
-    /** Whether no topic can be created now, for want of room. */
+    /** Whether a full disk currently prevents topic creation. */
     boolean isDiskFull() {
         return shortage.get() != null;
     }
 
-    /** The cluster as it is now, of which this node may hear a moment later. Fails as the store does. */
+    /** Reads the latest metadata from the store, which may be ahead of this node's image. Fails if the store fails. */
     CompletionStage<MetadataImage> newest(MetadataImage known) {
         return store.changesSince(known.version()).thenApply(known::apply);
     }
 
-    /** Whether topic {@code id} may have been created by a try whose answer was lost. */
+    /** Whether an earlier attempt with an unknown outcome may have created topic {@code id}. */
     boolean isRepeat(String name, UUID id) {
         NewTopic earlier = unknown.find(name);
         return earlier != null && earlier.id().equals(id);
     }
 
-    /** That a topic of this name was deleted: whoever wishes for it from now on means another one. */
+    /** Forgets earlier attempts for a deleted topic, so that the next request creates a new one. */
     void deleted(String name) {
         unknown.forget(name);
     }
 
     /**
-     * Creates topics, each for itself, and completes with one outcome for each when this node serves them. Fails as the store
-     * does, and then remembers them: who wishes for the same again gets the same topic.
+     * Creates topics independently, and completes with one outcome each when this node serves them. If the store fails,
+     * the attempts are remembered, so that a retry gets the same topic ids.
      */
     CompletionStage<List<Outcome>> create(List<NewTopic> topics) {
         String noRoom = shortage.get();
         if (noRoom != null) {
-            Outcome refused = new Outcome.Rejected(new Reject(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
-            return CompletableFuture.completedFuture(Collections.nCopies(topics.size(), refused));
+            Outcome rejected = new Outcome.Rejected(new Reject(ErrorCode.KAFKA_STORAGE_ERROR, noRoom));
+            return CompletableFuture.completedFuture(Collections.nCopies(topics.size(), rejected));
         }
         List<NewTopic> tried = topics.stream().map(this::repeated).toList();
         return store.createTopics(tried)
@@ -105,7 +107,7 @@ public final class TopicCreator {
         return earlier != null && sameRequest(earlier, topic) ? earlier : topic;
     }
 
-    /** Placement is chance, and no part of the wish. */
+    /** Ignores the placement, which is random. */
     private static boolean sameRequest(NewTopic one, NewTopic other) {
         return one.replicas().size() == other.replicas().size()
                 && one.replicas().get(0).size() == other.replicas().get(0).size()

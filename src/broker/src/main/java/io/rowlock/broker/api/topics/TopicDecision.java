@@ -4,10 +4,10 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** What follows from the wish for a topic. */
+/** The decision for one topic of a CreateTopics request. */
 sealed interface TopicDecision {
 
-    /** It may be created like this. */
+    /** The topic to create. */
     record Create(NewTopic topic) implements TopicDecision {
 
         int partitions() {
@@ -19,6 +19,6 @@ sealed interface TopicDecision {
         }
     }
 
-    /** It may not. The message is for the one who asked; null where the error alone says it. */
+    /** A rejection. The message is for the client, and is null if the error code is enough. */
     record Reject(ErrorCode error, @Nullable String message) implements TopicDecision, PartitionsDecision {}
 }

@@ -13,13 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Takes topics out of the cluster. Thread-safe, never blocks. */
+/** Deletes topics from the metadata store. Thread-safe and non-blocking. */
 public final class TopicDeleter {
 
-    /** How it ended for one topic. */
+    /** The outcome for one topic. */
     sealed interface Outcome {
 
-        /** It is gone, from this node too. */
+        /** The topic is deleted, including its replicas on this node. */
         record Deleted() implements Outcome {}
 
         record Rejected(Reject rejection) implements Outcome {}
@@ -37,15 +37,15 @@ public final class TopicDeleter {
         this.unknown = new UnknownOutcomes<>(clock);
     }
 
-    /** The topic of that name that an earlier try may have deleted, its answer being lost; or null. */
+    /** Returns the id of this topic if an earlier deletion has an unknown outcome, otherwise null. */
     @Nullable
     UUID earlierDeletion(String name) {
         return unknown.find(name);
     }
 
     /**
-     * Deletes topics and completes with one outcome for each when they are gone here. Fails as the store does, and then
-     * remembers them: who deletes them again is told that it is done.
+     * Deletes topics, and completes with one outcome each when this node has deleted its replicas. If the store fails,
+     * the attempts are remembered, so that a retry succeeds.
      */
     CompletionStage<List<Outcome>> delete(List<DeletePlan.Target> targets) {
         return store.deleteTopics(targets.stream().map(DeletePlan.Target::id).toList())

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /** Kafka's rules for the names of topics. */
 public final class TopicNames {
 
-    /** The longest name, in characters, which are all of one byte: the partition's directory must still fit its index. */
+    /** The maximum length. Names are ASCII, and a partition's directory name must also fit the partition number. */
     public static final int LENGTH_MAX = 249;
 
-    /** So much of a longer name a message repeats: with all of it, it might not fit an answer. */
+    /** Error messages truncate names to this length, so that they fit into a response. */
     private static final int SHOWN_MAX = 5_000;
 
-    /** Where Kafka's controllers keep their log; a topic of that name would not be what tools take it for. */
+    /** Kafka's metadata log. Tools would misinterpret a topic with this name. */
     static final String CLUSTER_METADATA = "__cluster_metadata";
 
     private static final Set<String> INTERNAL =
@@ -20,7 +20,7 @@ public final class TopicNames {
 
     private TopicNames() {}
 
-    /** What is wrong with a name, in a sentence; null if nothing is. */
+    /** Returns the error message for an invalid name, otherwise null. */
     public static @Nullable String problem(String name) {
         String problem = null;
         if (name.isEmpty()) {
@@ -39,12 +39,12 @@ public final class TopicNames {
         return name.length() <= SHOWN_MAX ? name : name.substring(0, SHOWN_MAX) + "...";
     }
 
-    /** Whether it is one of the topics that Kafka keeps for itself. */
+    /** Whether this is one of Kafka's internal topics. */
     public static boolean isInternal(String name) {
         return INTERNAL.contains(name);
     }
 
-    /** Whether another name may look the same in the name of a metric, where a dot becomes an underscore. */
+    /** Whether the name can collide with another in metric names, where a dot becomes an underscore. */
     static boolean mayCollide(String name) {
         return name.indexOf('.') >= 0 || name.indexOf('_') >= 0;
     }

@@ -25,8 +25,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides, by one image of the cluster and without I/O, what becomes of the wish for a topic; with Kafka's errors and
- * messages. For one request; not thread-safe.
+ * Validates and plans new topics against one metadata image, without I/O. Uses Kafka's errors and messages. One
+ * instance per request; not thread-safe.
  */
 final class TopicPlanner {
 
@@ -43,7 +43,7 @@ final class TopicPlanner {
     private final @Nullable Map<String, String> namesByLowerCase;
 
     /**
-     * @param isRepeat whether that topic was created by an earlier try of the same request, of unknown outcome
+     * @param isRepeat whether an earlier attempt with an unknown outcome created that topic
      * @param ignoresCase whether this node's file system ignores the case of names
      */
     TopicPlanner(
@@ -60,28 +60,28 @@ final class TopicPlanner {
         this.placement = new Placement(image);
     }
 
-    /** A topic with everything by default. */
+    /** Plans a topic with the default settings. */
     TopicDecision plan(String name) {
         return plan(
                 new CreatableTopic().setName(name).setNumPartitions(USE_DEFAULT).setReplicationFactor((short)
                         USE_DEFAULT));
     }
 
-    TopicDecision plan(CreatableTopic wish) {
-        Reject refusal = checkName(wish.name());
-        if (refusal != null) {
-            return refusal;
+    TopicDecision plan(CreatableTopic requested) {
+        Reject rejection = checkName(requested.name());
+        if (rejection != null) {
+            return rejection;
         }
         Map<String, String> configs = new HashMap<>();
         try {
-            for (CreatableTopicConfig config : wish.configs()) {
+            for (CreatableTopicConfig config : requested.configs()) {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
             TopicSettings.checkConsistency(configs, settings);
         } catch (InvalidSettingException e) {
             return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }
-        return wish.assignments().isEmpty() ? placed(wish, configs) : assigned(wish, configs);
+        return requested.assignments().isEmpty() ? placed(requested, configs) : assigned(requested, configs);
     }
 
     private @Nullable Reject checkName(String name) {
@@ -120,7 +120,7 @@ final class TopicPlanner {
                                 + " case. Use another name, or a case-sensitive file system.");
     }
 
-    /** The refusal of a name that is taken by a topic of that name, or of one that collides with it. */
+    /** The error for a name that equals, or collides with, that of an existing topic. */
     static Reject nameTaken(String name, String existing) {
         return existing.equals(name)
                 ? new Reject(ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.")
@@ -142,40 +142,42 @@ final class TopicPlanner {
         return namesByCollisionKey;
     }
 
-    private TopicDecision placed(CreatableTopic wish, Map<String, String> configs) {
-        int replicationFactor = wish.replicationFactor();
+    private TopicDecision placed(CreatableTopic requested, Map<String, String> configs) {
+        int replicationFactor = requested.replicationFactor();
         if (replicationFactor < USE_DEFAULT || replicationFactor == 0) {
             return new Reject(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "Replication factor must be larger than 0, or -1 to use the default value.");
         }
-        int partitions = wish.numPartitions();
+        int partitions = requested.numPartitions();
         if (partitions < USE_DEFAULT || partitions == 0) {
             return new Reject(
                     ErrorCode.INVALID_PARTITIONS, "Number of partitions was set to an invalid non-positive value.");
         }
         int replicas = replicationFactor == USE_DEFAULT ? settings.defaultReplicationFactor() : replicationFactor;
-        Reject refusal = placement.checkReplicationFactor(replicas);
-        if (refusal != null) {
-            return refusal;
+        Reject rejection = placement.checkReplicationFactor(replicas);
+        if (rejection != null) {
+            return rejection;
         }
         int count = partitions == USE_DEFAULT ? settings.numPartitions() : partitions;
-        return create(wish.name(), placement.spread(count, replicas, random), configs);
+        return create(requested.name(), placement.spread(count, replicas, random), configs);
     }
 
-    private TopicDecision assigned(CreatableTopic wish, Map<String, String> configs) {
-        if (wish.replicationFactor() != USE_DEFAULT) {
+    private TopicDecision assigned(CreatableTopic requested, Map<String, String> configs) {
+        if (requested.replicationFactor() != USE_DEFAULT) {
             return new Reject(
                     ErrorCode.INVALID_REQUEST,
                     "A manual partition assignment was specified, but replication factor was not set to -1.");
         }
-        if (wish.numPartitions() != USE_DEFAULT) {
+        if (requested.numPartitions() != USE_DEFAULT) {
             return new Reject(
                     ErrorCode.INVALID_REQUEST,
                     "A manual partition assignment was specified, but numPartitions was not set to -1.");
         }
-        Reject refusal = placement.checkManual(wish.assignments());
-        return refusal != null ? refusal : create(wish.name(), Placement.manual(wish.assignments()), configs);
+        Reject rejection = placement.checkManual(requested.assignments());
+        return rejection != null
+                ? rejection
+                : create(requested.name(), Placement.manual(requested.assignments()), configs);
     }
 
     private Create create(String name, List<List<Integer>> replicas, Map<String, String> configs) {

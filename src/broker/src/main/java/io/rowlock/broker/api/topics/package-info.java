@@ -1,4 +1,6 @@
-/** Creating and deleting topics: what may be, decided without I/O, and the way to the metadata store and back. */
+/**
+ * Creation and deletion of topics and partitions: validation and placement without I/O, then the metadata store calls.
+ */
 @NullMarked
 package io.rowlock.broker.api.topics;
 

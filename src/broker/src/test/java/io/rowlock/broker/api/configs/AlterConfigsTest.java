@@ -128,7 +128,7 @@ class AlterConfigsTest {
 
     /** No client could describe the topic any more. */
     @Test
-    void aListThatNoAnswerCouldCarryIsRefused() {
+    void aListTooLongForAResponseIsRejected() {
         create(Map.of());
         String list = "leader.replication.throttled.replicas";
         assertThat(change(TOPIC, "t", op(SET, list, replicas(1000, 3000)))).isEqualTo("NONE");
@@ -161,8 +161,7 @@ class AlterConfigsTest {
                     7 | retention.ms           | 1    | INVALID_REQUEST: Unknown operations type 7
                     0 | retention.ms           |      | INVALID_REQUEST: Null value not supported for : retention.ms
                     """)
-    void whatATopicCannotHaveIsRefusedAndNothingOfItChanges(
-            int operation, String name, @Nullable String value, String message) {
+    void anInvalidTopicConfigIsRejectedAtomically(int operation, String name, @Nullable String value, String message) {
         create(Map.of("max.compaction.lag.ms", "5"));
         assertThat(change(TOPIC, "t", op(SET, "segment.ms", "7"), op(operation, name, value)))
                 .startsWith(message);
@@ -170,7 +169,7 @@ class AlterConfigsTest {
     }
 
     @Test
-    void resourcesAreEachForThemselvesAndTheAnswerIsInTheirOrder() {
+    void resourcesAreIndependentAndResultsAreInOrder() {
         create(Map.of());
         assertThat(change(
                         resource(TOPIC, "unknown", op(SET, "retention.ms", "1")),
@@ -194,14 +193,14 @@ class AlterConfigsTest {
                         text -> assertThat(text)
                                 .isEqualTo("INVALID_REQUEST: Node id must be an integer, but it is: one"),
                         text -> assertThat(text).startsWith("INVALID_REQUEST: Client metrics"),
-                        text -> assertThat(text).startsWith("INVALID_REQUEST: Groups have no settings"),
+                        text -> assertThat(text).startsWith("INVALID_REQUEST: Group configs are not supported"),
                         text -> assertThat(text).isEqualTo("INVALID_REQUEST: Unknown resource type 3"),
                         text -> assertThat(text).isEqualTo("NONE"));
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "1"));
     }
 
     @Test
-    void whatIsNamedTwiceIsRefusedTwice() {
+    void aRepeatedResourceIsRejectedEachTime() {
         create(Map.of());
         assertThat(change(
                         resource(TOPIC, "t", op(SET, "retention.ms", "1")),
@@ -215,7 +214,7 @@ class AlterConfigsTest {
     }
 
     @Test
-    void brokerSettingsAreKeptForOneNodeAndForAll() {
+    void brokerSettingsAreStoredPerNodeAndClusterWide() {
         assertThat(change(
                         resource(BROKER, "1", op(SET, "max.connections", "10")),
                         resource(BROKER, "", op(SET, "max.connections", "20"), op(SET, "log.retention.ms", "1"))))
@@ -235,12 +234,12 @@ class AlterConfigsTest {
                     0 | max.connections             | -1   | INVALID_REQUEST: Invalid value -1 for configuration max.connections
                     0 | num.io.threads              | 4    | INVALID_REQUEST: num.io.threads=4 is not supported
                     0 | nosuchname                  | 4    | INVALID_REQUEST: Unknown broker setting nosuchname
-                    0 | log.cleaner.threads         | 5    | INVALID_REQUEST: log.cleaner.dedupe.buffer.size=4194304 is too little for log.cleaner.threads=5
+                    0 | log.cleaner.threads         | 5    | INVALID_REQUEST: log.cleaner.dedupe.buffer.size=4194304 is too small for log.cleaner.threads=5
                     2 | max.connections             | 4    | INVALID_CONFIG: Config value append is not allowed for config key: max.connections
                     3 | max.connections             | 4    | INVALID_CONFIG: Config value subtract is not allowed for config key: max.connections
                     2 | log.cleanup.policy          | burn | INVALID_REQUEST: Invalid value delete,burn for configuration log.cleanup.policy
                     """)
-    void whatABrokerCannotHaveIsRefusedBeforeItIsKept(int operation, String name, String value, String message) {
+    void anInvalidBrokerConfigIsRejectedBeforeItIsStored(int operation, String name, String value, String message) {
         for (String node : List.of("", "1")) {
             assertThat(change(BROKER, node, op(operation, name, value))).startsWith(message);
         }
@@ -249,7 +248,7 @@ class AlterConfigsTest {
     }
 
     @Test
-    void onlyValidatingKeepsNothing() {
+    void validateOnlyStoresNothing() {
         create(Map.of());
         IncrementalAlterConfigsRequest request = request(
                         resource(TOPIC, "t", op(SET, "retention.ms", "1")),
@@ -272,7 +271,7 @@ class AlterConfigsTest {
     }
 
     @Test
-    void isAnsweredOnceThisNodeHasAppliedTheChange() {
+    void respondsOnceThisNodeHasAppliedTheChange() {
         create(Map.of());
         served = new CompletableFuture<>();
         List<IncrementalAlterConfigsResponse> answers =
@@ -284,7 +283,7 @@ class AlterConfigsTest {
     }
 
     @Test
-    void withoutTheStoreTheClientIsToldToTryAgain() {
+    void anUnavailableStoreGivesARetriableError() {
         create(Map.of());
         cluster.store.line = Line.CUT;
         assertThat(change(
@@ -305,7 +304,7 @@ class AlterConfigsTest {
     }
 
     @Test
-    void changesThatAreTooManyForOneTransactionAreRefused() {
+    void changesThatAreTooManyForOneTransactionAreRejected() {
         create(Map.of());
         List<AlterConfigsResource> resources = new ArrayList<>();
         IntStream.range(0, ConfigAlterer.CHANGES_PER_REQUEST_MAX)
@@ -344,7 +343,7 @@ class AlterConfigsTest {
                     2 | 0 | io.rowlock  | DEBUG | INVALID_REQUEST: Unexpected node id. Expected 1, but received 2
                     '' | 0 | io.rowlock | DEBUG | INVALID_REQUEST: Node id must be an integer, but it is:
                     """)
-    void levelsThatCannotBeSetAreRefusedTogether(
+    void levelsThatCannotBeSetAreRejectedTogether(
             String node, int operation, String logger, @Nullable String level, String message) {
         assertThat(change(BROKER_LOGGER, node, op(SET, "io.rowlock.log", "TRACE"), op(operation, logger, level)))
                 .startsWith(message);

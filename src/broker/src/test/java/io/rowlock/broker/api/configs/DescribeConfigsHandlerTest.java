@@ -73,7 +73,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void tellsAllOfATopic() {
+    void describesAllTopicSettings() {
         cluster.create("a", Map.of("segment.bytes", "2000000"), List.of(List.of(1)));
         DescribeConfigsResult result = describe(resource(TOPIC, "a"));
         assertThat(result.errorCode()).isZero();
@@ -85,7 +85,7 @@ class DescribeConfigsHandlerTest {
         assertThat(own.configType()).isEqualTo((byte) 3);
         assertThat(own.readOnly()).isFalse();
         assertThat(own.isSensitive()).isFalse();
-        assertThat(own.documentation()).startsWith("How large a segment file may grow");
+        assertThat(own.documentation()).startsWith("The maximum size of a segment file");
         assertThat(own.synonyms())
                 .extracting(
                         DescribeConfigsSynonym::name, DescribeConfigsSynonym::value, synonym -> (int) synonym.source())
@@ -97,11 +97,11 @@ class DescribeConfigsHandlerTest {
         assertThat(usual.value()).isEqualTo("1048588");
         assertThat(usual.configSource()).isEqualTo((byte) 5);
         assertThat(config(result, "preallocate").documentation())
-                .endsWith("Has no effect in this version: segment files are not allocated in advance.");
+                .endsWith("Has no effect in this version: segment files are never preallocated.");
     }
 
     @Test
-    void aTopicHasWhatTheNodeSets() {
+    void aTopicInheritsBrokerSettings() {
         cluster.create("a", List.of(1));
         DescribeConfigsResourceResult config = config(describe(resource(TOPIC, "a")), "segment.bytes");
         assertThat(config.value()).isEqualTo("3000000");
@@ -109,7 +109,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void leavesOutWhatWasNotAskedFor() {
+    void omitsKeysThatWereNotRequested() {
         cluster.create("a", List.of(1));
         DescribeConfigsResult result = describe(
                 4,
@@ -135,7 +135,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void tellsAllOfThisNode() {
+    void describesAllBrokerSettings() {
         DescribeConfigsResult result = describe(resource(BROKER, "1"));
         DescribeConfigsResourceResult partitions = config(result, "num.partitions");
         assertThat(partitions.value()).isEqualTo("3");
@@ -199,7 +199,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void tellsWhatWasSetAtRunTimeAboveWhatWasSetAtTheStart() {
+    void listsDynamicValuesBeforeStaticOnes() {
         cluster.create("a", List.of(1));
         overrides = new BrokerOverrides(
                 Map.of("log.segment.bytes", "4000000", "log.retention.ms", "60000"),
@@ -233,7 +233,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void ofAllNodesOnlyThatIsToldWhichIsSetForAllNodes() {
+    void theDefaultResourceHasOnlyClusterWideSettings() {
         overrides = new BrokerOverrides(
                 Map.of("max.connections", "7"), Map.of(1, Map.of("max.connections", "8", "log.retention.ms", "9")));
         DescribeConfigsResult result = describe(resource(BROKER, ""));
@@ -246,7 +246,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void tellsTheLevelsOfLoggers() {
+    void describesLogLevels() {
         levels.set("io.rowlock.log", LogLevels.Level.TRACE);
         DescribeConfigsResult result = describe(resource(8, "1"));
         assertThat(result.configs())
@@ -291,7 +291,7 @@ class DescribeConfigsHandlerTest {
         "32,'',INVALID_REQUEST,'Group name must not be empty'",
         "3,x,INVALID_REQUEST,'Unsupported resource type: 3'"
     })
-    void refusesWhatItDoesNotHave(int type, String name, ErrorCode error, String message) {
+    void rejectsUnknownResources(int type, String name, ErrorCode error, String message) {
         DescribeConfigsResult result = describe(resource(type, name));
         assertThat(ErrorCode.forCode(result.errorCode())).isEqualTo(error);
         assertThat(result.errorMessage()).isEqualTo(message);
@@ -301,14 +301,14 @@ class DescribeConfigsHandlerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void answersInEveryVersion(int version) {
+    void respondsInEveryVersion(int version) {
         cluster.create("a", List.of(1));
         DescribeConfigsRequest request = new DescribeConfigsRequest().setResources(List.of(resource(TOPIC, "a")));
         assertThat(describe(version, request).configs()).isNotEmpty();
     }
 
     @Test
-    void whatIsAskedForAgainIsAnsweredOnce() {
+    void aRepeatedResourceGetsOneResult() {
         DescribeConfigsResource node = resource(BROKER, "1").setConfigurationKeys(List.of("num.partitions"));
         DescribeConfigsResult once =
                 describe(4, new DescribeConfigsRequest().setResources(Collections.nCopies(9, node)));
@@ -316,7 +316,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void anAnswerThatIsFullTakesInNoMoreResources() {
+    void aFullResponseTakesNoMoreResources() {
         List<DescribeConfigsResource> resources = new ArrayList<>();
         for (int i = 0; i <= DescribeConfigsHandler.ENTRIES_MAX; i++) {
             resources.add(resource(0, "" + i));
@@ -330,7 +330,7 @@ class DescribeConfigsHandlerTest {
     }
 
     @Test
-    void aMessageThatQuotesALongNameIsCut() {
+    void aMessageThatQuotesALongNameIsTruncated() {
         String name = "x".repeat(Short.MAX_VALUE);
         assertThat(describe(resource(BROKER, name)).errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }

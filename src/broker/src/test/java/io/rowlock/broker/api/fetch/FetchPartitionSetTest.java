@@ -15,7 +15,7 @@ class FetchPartitionSetTest {
     private final AtomicInteger wakes = new AtomicInteger();
 
     @Test
-    void whatChangesBetweenTheLookAndTheWaitWakesAtOnce() {
+    void aChangeBetweenTheCheckAndTheWaitWakesImmediately() {
         assertThat(interest.pending()).containsExactly(target);
         interest.markIdle(target);
         notified(target);
@@ -24,7 +24,7 @@ class FetchPartitionSetTest {
     }
 
     @Test
-    void whatChangesWhileSomebodyWaitsWakesAndNobodyElseIsCalled() {
+    void aChangeWakesOnlyTheCurrentWaiter() {
         interest.awaitChange(wakes::incrementAndGet);
         assertThat(wakes).hasValue(0);
         notified(target);

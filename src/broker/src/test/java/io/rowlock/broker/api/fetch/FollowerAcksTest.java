@@ -54,14 +54,14 @@ class FollowerAcksTest {
     }
 
     @Test
-    void whatALeaderHeardCounts() {
+    void aFetchOnTheLeaderAcknowledges() {
         ledBy(1, LEADER_EPOCH);
         assertThat(answer(heard())).isEqualTo(ErrorCode.NONE);
     }
 
     /** Its high watermark would wait for an offset that the follower has told already and does not tell again. */
     @Test
-    void whatWasHeardBeforeTheNodeLedIsToBeAskedAgain() {
+    void aFetchFromBeforeTheLeadershipMustBeRepeated() {
         FetchPartition beforeItHadTheReplica = heard();
         ledBy(2, 1);
         FetchPartition asAFollower = heard();

@@ -19,7 +19,7 @@ class DescribeClusterHandlerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void tellsOfTheNodesThatServeTheListener(int version) {
+    void describesTheNodesThatServeTheListener(int version) {
         cluster.join(2, "client");
         cluster.join(3, "client");
         cluster.join(4, "peer");
@@ -40,7 +40,7 @@ class DescribeClusterHandlerTest {
     }
 
     @Test
-    void tellsOfStoppedNodesWhoAsks() {
+    void listsStoppedNodesOnRequest() {
         cluster.join(2, "client");
         cluster.stop(2);
         assertThat(cluster.connection(2)
@@ -51,7 +51,7 @@ class DescribeClusterHandlerTest {
     }
 
     @Test
-    void tellsOfAuthorizedOperationsWhoAsks() {
+    void listsAuthorizedOperationsOnRequest() {
         assertThat(cluster.connection(0)
                         .answer(handler, new DescribeClusterRequest().setIncludeClusterAuthorizedOperations(true))
                         .clusterAuthorizedOperations())

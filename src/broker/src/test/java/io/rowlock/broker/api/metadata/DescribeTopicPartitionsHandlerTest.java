@@ -66,7 +66,7 @@ class DescribeTopicPartitionsHandlerTest {
     }
 
     @Test
-    void tellsOfTopicsInTheOrderOfTheirNames() {
+    void describesTopicsInTheOrderOfTheirNames() {
         create("b", 2);
         create("a", 1);
         create("c", 1);
@@ -76,7 +76,7 @@ class DescribeTopicPartitionsHandlerTest {
     }
 
     @Test
-    void tellsOfEachPartition() {
+    void describesEachPartition() {
         cluster.join(2, "client");
         var topic = cluster.create("a", List.of(2, 1));
         cluster.stop(1);
@@ -96,7 +96,7 @@ class DescribeTopicPartitionsHandlerTest {
     }
 
     @Test
-    void tellsOfTopicsThatDoNotExistOnlyWhereTheyWereNamed() {
+    void describesTopicsThatDoNotExistOnlyWhereTheyWereNamed() {
         assertThat(ask(named("missing", "in valid")).topics())
                 .extracting(DescribeTopicPartitionsResponseTopic::name, t -> ErrorCode.forCode(t.errorCode()))
                 .containsExactly(
@@ -132,7 +132,7 @@ class DescribeTopicPartitionsHandlerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {Integer.MIN_VALUE, -1, 0, 1})
-    void aLimitOfNothingIsOne(int limit) {
+    void aLimitOfZeroMeansOne(int limit) {
         create("a", 2);
         DescribeTopicPartitionsResponse response = ask(named().setResponsePartitionLimit(limit));
         assertThat(contents(response)).containsExactly("a[0]");
@@ -150,7 +150,7 @@ class DescribeTopicPartitionsHandlerTest {
     }
 
     @Test
-    void goesOnAfterACursorWhoseTopicIsGone() {
+    void continuesAfterACursorWhoseTopicWasDeleted() {
         create("a", 1);
         create("c", 2);
         assertThat(contents(ask(named().setCursor(cursor("b", 7))))).containsExactly("c[0, 1]");
@@ -166,7 +166,7 @@ class DescribeTopicPartitionsHandlerTest {
     }
 
     @Test
-    void refusesACursorThatCannotBe() {
+    void rejectsAnInvalidCursor() {
         create("a", 1);
         assertThat(ask(named("a").setCursor(cursor("a", -1))).topics())
                 .singleElement()

@@ -74,7 +74,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void tellsOfTheNodesOfTheListenerAndOfTheCluster() {
+    void describesTheNodesOfTheListenerAndOfTheCluster() {
         cluster.join(2, "client");
         cluster.join(3, "client", "peer");
         cluster.stop(3);
@@ -104,7 +104,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void tellsOfATopicAndItsPartitions() {
+    void describesATopicAndItsPartitions() {
         cluster.join(2, "client");
         TopicInfo topic = cluster.create("a", List.of(1), List.of(2, 1));
         MetadataResponseTopic answer = topics(13, named("a")).get(0);
@@ -155,7 +155,7 @@ class MetadataHandlerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 11})
-    void refusesIdsBeforeVersion12(int version) {
+    void rejectsIdsBeforeVersion12(int version) {
         TopicInfo a = cluster.create("a", List.of(1));
         assertThat(topics(version, withIds(a.id()))).singleElement().satisfies(topic -> {
             assertThat(error(topic)).isEqualTo(ErrorCode.INVALID_REQUEST);
@@ -167,14 +167,14 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void answersForANameThatIsMissing() {
+    void respondsForANameThatIsMissing() {
         assertThat(topics(13, withIds(NO_ID)))
                 .singleElement()
                 .satisfies(topic -> assertThat(error(topic)).isEqualTo(ErrorCode.INVALID_REQUEST));
     }
 
     @Test
-    void tellsThatATopicDoesNotExistOrCannot() {
+    void reportsUnknownAndInvalidTopics() {
         assertThat(topics(13, named("missing", "in valid", "__consumer_offsets", "missing")))
                 .extracting(MetadataResponseTopic::name, t -> error(t), MetadataResponseTopic::isInternal)
                 .containsExactly(
@@ -216,7 +216,7 @@ class MetadataHandlerTest {
 
     @ParameterizedTest
     @CsvSource({"5,LEADER_NOT_AVAILABLE", "6,LISTENER_NOT_FOUND", "13,LISTENER_NOT_FOUND"})
-    void tellsOfALeaderThatLacksTheListener(int version, ErrorCode expected) {
+    void describesALeaderThatLacksTheListener(int version, ErrorCode expected) {
         cluster.join(2, "peer");
         cluster.create("a", List.of(2));
         MetadataResponsePartition partition =
@@ -226,7 +226,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void versionZeroIsToldOnlyOfReplicasThatCanBeReached() {
+    void versionZeroListsOnlyReachableReplicas() {
         cluster.join(2, "client");
         cluster.create("a", List.of(1, 2));
         cluster.stop(2);
@@ -240,7 +240,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void tellsOfAuthorizedOperationsOnlyWhoAsks() {
+    void listsAuthorizedOperationsOnlyOnRequest() {
         cluster.create("a", List.of(1));
         MetadataResponse silent = cluster.connection(8).answer(handler, named("a"));
         assertThat(silent.clusterAuthorizedOperations()).isEqualTo(Integer.MIN_VALUE);
@@ -256,7 +256,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void createsWhatIsAskedForOnceHoweverManyAsk() {
+    void concurrentRequestsAutoCreateATopicOnce() {
         CompletableFuture<Void> served = new CompletableFuture<>();
         awaitServed = version -> served;
         cluster.store.creations = 0;
@@ -275,7 +275,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void doesNotAskTheStoreAgainWhileItsAnswerIsOut() {
+    void doesNotRepeatAPendingStoreCall() {
         cluster.store.line = Line.HELD;
         MetadataRequest request = named("new").setAllowAutoTopicCreation(true);
         assertThat(error(topics(13, request).get(0))).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -311,7 +311,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void triesAgainToCreateWhatTheStoreDidNotTake() {
+    void retriesAFailedAutoCreation() {
         cluster.store.line = Line.CUT;
         MetadataRequest request = named("new").setAllowAutoTopicCreation(true);
         assertThat(error(topics(13, request).get(0))).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -321,7 +321,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void createsNothingThatNeitherClientNorNodeWant() {
+    void autoCreationNeedsTheConsentOfClientAndBroker() {
         topics(13, named("a"));
         topics(13, named("b c").setAllowAutoTopicCreation(true));
         topics(13, named("__consumer_offsets").setAllowAutoTopicCreation(true));
@@ -332,7 +332,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void tellsWhyATopicCannotBeCreated() {
+    void reportsWhyATopicCannotBeCreated() {
         cluster.create("a.b", List.of(1));
         assertThat(topics(13, named("a_b", "b c", "ok").setAllowAutoTopicCreation(true)))
                 .extracting(t -> error(t))
@@ -350,7 +350,7 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void answersInEveryVersion() {
+    void respondsInEveryVersion() {
         List<List<Integer>> partitions = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             partitions.add(List.of(1));

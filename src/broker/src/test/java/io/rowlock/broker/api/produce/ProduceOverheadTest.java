@@ -50,7 +50,7 @@ class ProduceOverheadTest {
     /** Decoding ends where it can be understood no more, and has made objects of what came before. */
     @ParameterizedTest
     @ValueSource(shorts = {3, 13})
-    void whatComesBeforeAnErrorCounts(short version) {
+    void bytesBeforeMalformedDataCount(short version) {
         ByteBuf request = request(1, 100, 0, version);
         ByteBuf cut = request.slice(0, request.readableBytes() - 50);
         assertThat(ProduceOverhead.within(cut.readableBytes(), cut, version)).isTrue();

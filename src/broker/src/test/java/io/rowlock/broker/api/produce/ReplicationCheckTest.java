@@ -36,7 +36,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void onlyWhereOthersAreInSyncAndAllMustHaveTheRecords() {
+    void waitsOnlyForAcksAllWithFollowersInTheIsr() {
         UUID id = cluster.topic("orders").id();
         assertThat(areAwaited(-1, BY_NAME, "orders", 0)).isFalse();
         assertThat(areAwaited(-1, BY_NAME, "orders", 0, 1)).isTrue();
@@ -46,7 +46,7 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void nobodyIsAwaitedForWhatIsNotThere() {
+    void doesNotWaitForUnknownPartitions() {
         assertThat(areAwaited(-1, BY_NAME, "orders", -1, 2)).isFalse();
         assertThat(areAwaited(-1, BY_NAME, "invoices", 1)).isFalse();
         assertThat(areAwaited(-1, new UUID(7, 7), "", 1)).isFalse();

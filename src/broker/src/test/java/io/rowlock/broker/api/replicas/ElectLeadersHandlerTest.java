@@ -106,7 +106,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void bringsBackThePreferredReplica() {
+    void electsThePreferredReplica() {
         for (int version = 0; version <= 2; version++) {
             String topic = "orders-" + version;
             createLedByTheSecond(topic);
@@ -118,21 +118,21 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void bringsBackAllWhereNoneIsNamed() {
+    void electsAllPreferredReplicasIfNoPartitionIsNamed() {
         createLedByTheSecond("orders");
         assertThat(only(elect(2, PREFERRED, null))).containsExactly(result(0, ErrorCode.NONE, null));
         assertThat(leader("orders", 0)).isEqualTo(1);
     }
 
     @Test
-    void electsWhoLacksRecordsOnlyWhenAskedTo() {
+    void electsAnOutOfSyncReplicaOnlyInAnUncleanElection() {
         createHalfLed("orders");
         assertThat(only(elect(2, UNCLEAN, List.of(of("orders", 1))))).containsExactly(result(1, ErrorCode.NONE, null));
         assertThat(leader("orders", 1)).isEqualTo(2);
     }
 
     @Test
-    void saysThatTheStoreIsAwayToTheWholeAndToEachPartition() {
+    void anUnavailableStoreFailsTheRequestAndEachPartition() {
         createLedByTheSecond("orders");
         cluster.store.line = TestCluster.Store.Line.CUT;
         ElectLeadersResponse response = elect(2, PREFERRED, List.of(of("orders", 0)));
@@ -146,7 +146,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void saysAfterTheTimeoutThatItIsNotDone() {
+    void timesOut() {
         createLedByTheSecond("orders");
         cluster.store.line = TestCluster.Store.Line.HELD;
         ElectLeadersRequest request = new ElectLeadersRequest()
@@ -163,7 +163,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void hasNobodyToElectWhereTheDataIsGone() {
+    void findsNoCandidateIfTheDataIsLost() {
         createHalfLed("orders");
         // Nobody renews leases here.
         cluster.time.advance(Duration.ofSeconds(7));
@@ -184,7 +184,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void listsEveryTopicButOnlyWhatLackedItsLeader() {
+    void listsEveryTopicButOnlyPartitionsThatNeededAnElection() {
         createHalfLed("half");
         cluster.create("whole", List.of(1));
         assertThat(elect(2, PREFERRED, null).replicaElectionResults())
@@ -196,7 +196,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void refusesWhatDoesNotExist() {
+    void rejectsUnknownTopicsAndPartitions() {
         cluster.create("orders", List.of(1));
         assertThat(only(elect(2, PREFERRED, List.of(of("none", 3)))))
                 .containsExactly(result(3, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "No such topic as none"));
@@ -207,7 +207,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void refusesATypeOfElectionThatThereIsNot() {
+    void rejectsAnUnknownElectionType() {
         cluster.create("orders", List.of(1));
         for (byte type : new byte[] {2, -1}) {
             ElectLeadersResponse response = elect(1, type, List.of(of("orders", 0)));

@@ -101,7 +101,7 @@ class ReassignmentHandlersTest {
     }
 
     @Test
-    void refusesWhatDoesNotExist() {
+    void rejectsUnknownTopicsAndPartitions() {
         ErrorCode unknown = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         assertAnswered(1, request("none", 0, List.of(1)), unknown, "Unable to find a topic named none.");
         assertAnswered(1, request("none", 0, null), unknown, "Unable to find a topic named none.");
@@ -145,7 +145,7 @@ class ReassignmentHandlersTest {
     }
 
     @Test
-    void hasClientsAskAgainWhereTheStoreIsAway() {
+    void anUnavailableStoreGivesARetriableError() {
         cluster.store.line = TestCluster.Store.Line.CUT;
         AlterPartitionReassignmentsResponse response =
                 cluster.connection(1).answer(handler, request("orders", 0, List.of(2)));
@@ -153,7 +153,7 @@ class ReassignmentHandlersTest {
     }
 
     @Test
-    void answersInTimeThatItIsNotDone() {
+    void timesOut() {
         cluster.store.line = TestCluster.Store.Line.HELD;
         TestContext connection = cluster.connection(1);
         List<AlterPartitionReassignmentsResponse> answers = new ArrayList<>();
@@ -166,7 +166,7 @@ class ReassignmentHandlersTest {
     }
 
     @Test
-    void keepsToTheReplicationFactorWhereToldTo() {
+    void preservesTheReplicationFactorOnRequest() {
         AlterPartitionReassignmentsRequest request =
                 request("orders", 0, List.of(1, 2)).setAllowReplicationFactorChange(false);
         assertAnswered(

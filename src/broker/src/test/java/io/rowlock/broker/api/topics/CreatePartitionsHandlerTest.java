@@ -98,7 +98,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void keepsToAManualAssignment() {
+    void followsAManualAssignment() {
         cluster.join(2, "client");
         cluster.create("orders", List.of(1));
         assertAdded(assigned("orders", 3, List.of(2), List.of(1)));
@@ -108,7 +108,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void refusesWhatWouldBeNoIncrease() {
+    void rejectsACountThatIsNoIncrease() {
         cluster.create("orders", List.of(1), List.of(1));
         ErrorCode error = ErrorCode.INVALID_PARTITIONS;
         assertRefused(wish("orders", 2), error, "Topic already has 2 partition(s).");
@@ -127,7 +127,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void refusesManualAssignmentsThatCannotBe() {
+    void rejectsInvalidManualAssignments() {
         cluster.join(2, "client");
         cluster.join(3, "client");
         cluster.stop(3);
@@ -167,7 +167,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void judgesEachTopicForItself() {
+    void validatesEachTopicIndependently() {
         cluster.create("good", List.of(1));
         cluster.create("twice", List.of(1));
         CreatePartitionsResponse response = cluster.connection(3)
@@ -197,7 +197,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void bindsOneRequestToTenThousandPartitions() {
+    void limitsARequestToTenThousandPartitions() {
         cluster.create("a", List.of(1));
         cluster.create("b", List.of(1));
         CreatePartitionsRequest tooMany = request(wish("a", 9_000), wish("b", 1_003), wish("none", 1));
@@ -215,7 +215,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void addsNothingWhereThereIsNoRoom() {
+    void addsNothingOnAFullDisk() {
         cluster.create("orders", List.of(1));
         shortage = "the disk is full";
         assertRefused(wish("orders", 2), ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full");
@@ -224,7 +224,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void answersOnlyWhenThePartitionsAreServed() {
+    void respondsOnlyWhenThePartitionsAreServed() {
         cluster.create("orders", List.of(1));
         CompletableFuture<Void> served = new CompletableFuture<>();
         awaitServed = version -> served;
@@ -237,7 +237,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void answersThatTheTimeIsUp() {
+    void timesOut() {
         cluster.create("orders", List.of(1));
         awaitServed = version -> new CompletableFuture<>();
         List<CreatePartitionsResponse> answers =
@@ -252,17 +252,16 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void asksTheClientToTryAgainWhenTheStoreIsAway() {
+    void anUnavailableStoreGivesARetriableError() {
         cluster.create("orders", List.of(1));
         cluster.store.line = Line.CUT;
-        assertRefused(
-                wish("orders", 2), ErrorCode.NOT_CONTROLLER, "The metadata store cannot be asked now; try again.");
+        assertRefused(wish("orders", 2), ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
         cluster.store.line = Line.WHOLE;
         assertAdded(wish("orders", 2));
     }
 
     @Test
-    void recognisesWhoTriesAgainAfterALostAnswer() {
+    void recognisesARetryAfterAnUnknownOutcome() {
         cluster.create("orders", List.of(1));
         cluster.store.line = Line.ANSWER_LOST;
         assertThat(add(wish("orders", 3)).errorCode()).isEqualTo(ErrorCode.NOT_CONTROLLER.code());
@@ -273,7 +272,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void takesALostAnswerForNoOtherTopicOfThatName() {
+    void anUnknownOutcomeDoesNotApplyToARecreatedTopic() {
         UUID first = cluster.create("orders", List.of(1)).id();
         cluster.store.line = Line.ANSWER_LOST;
         add(wish("orders", 2));
@@ -284,7 +283,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void decidesAnewWhereSomebodyElseWasFaster() {
+    void plansAgainAfterAConcurrentChange() {
         UUID topic = cluster.create("orders", List.of(1)).id();
         assertThat(raced(topic, 1, wish("orders", 2)).errorMessage()).isEqualTo("Topic already has 2 partition(s).");
         assertThat(raced(topic, 2, wish("orders", 3)).errorMessage()).isEqualTo("Topic already has 3 partition(s).");

@@ -82,7 +82,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void createsWhatIsAskedForAndTellsWhatItHas() {
+    void createsATopicAndReturnsItsSettings() {
         CreatableTopicResult result = create(topic("orders", 3, 1)
                 .setConfigs(List.of(
                         new CreatableTopicConfig().setName("segment.bytes").setValue(" 2000000"))));
@@ -147,7 +147,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void keepsToAManualAssignment() {
+    void followsAManualAssignment() {
         cluster.join(2, "client");
         CreatableTopicResult result = create(assigned("manual", List.of(2), List.of(1), List.of(2)));
         assertThat(result.errorCode()).isZero();
@@ -157,7 +157,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void refusesNumbersThatCannotBe() {
+    void rejectsInvalidCounts() {
         String partitions = "Number of partitions was set to an invalid non-positive value.";
         assertRefused(topic("a", 0, 1), ErrorCode.INVALID_PARTITIONS, partitions);
         assertRefused(topic("a", -2, 1), ErrorCode.INVALID_PARTITIONS, partitions);
@@ -167,7 +167,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void refusesMoreReplicasThanThereCanBe() {
+    void rejectsMoreReplicasThanNodes() {
         assertRefused(
                 topic("a", 1, 2),
                 ErrorCode.INVALID_REPLICATION_FACTOR,
@@ -188,11 +188,11 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void countsNodesOfWhichItHasNotHeardYet() {
+    void countsNodesThatAreNotInItsImageYet() {
         cluster.store.readable = false;
         cluster.join(2, "client");
         ErrorCode tryAgain = ErrorCode.NOT_CONTROLLER;
-        String message = "The metadata store cannot be asked now; try again.";
+        String message = "The metadata store is unavailable. Try again.";
         assertRefused(topic("placed", 1, 2), tryAgain, message);
         assertRefused(assigned("assigned", List.of(2)), tryAgain, message);
         MetadataImage before = cluster.image();
@@ -206,7 +206,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void refusesManualAssignmentsThatCannotBe() {
+    void rejectsInvalidManualAssignments() {
         cluster.join(2, "client");
         cluster.join(3, "client");
         cluster.stop(3);
@@ -250,7 +250,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void refusesNamesThatAreInvalidTakenOrCollide() {
+    void rejectsNamesThatAreInvalidTakenOrCollide() {
         cluster.create("a.b", List.of(1));
         assertRefused(
                 topic("a b", 1, 1),
@@ -267,21 +267,21 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void refusesTheLongestNameThatARequestCanHold() {
+    void rejectsTheLongestNameThatARequestCanHold() {
         CreatableTopicResult result = create(topic("x".repeat(Short.MAX_VALUE), 1, 1));
         assertThat(result.errorCode()).isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION.code());
         assertThat(result.errorMessage()).endsWith("xxx...' is longer than the max allowed length 249");
     }
 
     @Test
-    void refusesSettingsByName() {
+    void rejectsSettingsByName() {
         assertRefused(
                 topic("a", 1, 1)
                         .setConfigs(List.of(new CreatableTopicConfig()
                                 .setName("preallocate")
                                 .setValue("true"))),
                 ErrorCode.INVALID_CONFIG,
-                "preallocate=true is not supported by this version: segment files are not allocated in advance; leave it"
+                "preallocate=true is not supported by this version: segment files are never preallocated; leave it"
                         + " out, or write false");
         assertRefused(
                 topic("a", 1, 1)
@@ -289,11 +289,11 @@ class CreateTopicsHandlerTest {
                                 .setName("segment.bytes")
                                 .setValue(null))),
                 ErrorCode.INVALID_CONFIG,
-                "Null value not supported for topic config segment.bytes: leave it out to have the default");
+                "Null value not supported for topic config segment.bytes: leave it out to use the default");
     }
 
     @Test
-    void judgesEachTopicForItself() {
+    void validatesEachTopicIndependently() {
         CreateTopicsResponse response = cluster.connection(7)
                 .answer(
                         handler(),
@@ -328,7 +328,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void bindsOneRequestToTenThousandPartitions() {
+    void limitsARequestToTenThousandPartitions() {
         settings = BrokerSettings.of(Map.of("num.partitions", "2"));
         CreateTopicsRequest tooMany =
                 request(topic("a", 9_997, 1), topic("b", -1, -1), assigned("c", List.of(1), List.of(1)));
@@ -347,7 +347,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void answersOnlyWhenTheTopicIsServed() {
+    void respondsOnlyWhenTheTopicIsServed() {
         CompletableFuture<Void> served = new CompletableFuture<>();
         awaitServed = version -> served;
         List<CreateTopicsResponse> answers = cluster.connection(7).start(handler(), request(topic("a", 1, 1)));
@@ -363,7 +363,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void answersThatTheTimeIsUp() {
+    void timesOut() {
         CompletableFuture<Void> served = new CompletableFuture<>();
         awaitServed = version -> served;
         List<CreateTopicsResponse> answers =
@@ -381,7 +381,7 @@ class CreateTopicsHandlerTest {
 
     /** Its client would hang up before the answer, and be told that its own topic is another's. */
     @Test
-    void askingForNodesFirstLeavesNoMoreTimeThanTheClientHas() {
+    void theMetadataRefreshCountsAgainstTheTimeout() {
         MetadataImage before = cluster.image();
         cluster.join(2, "client");
         MetadataStore slow = new ForwardingStore(cluster.store) {
@@ -410,15 +410,15 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void asksTheClientToTryAgainWhenTheStoreIsAway() {
+    void anUnavailableStoreGivesARetriableError() {
         cluster.store.line = Line.CUT;
-        assertRefused(topic("a", 1, 1), ErrorCode.NOT_CONTROLLER, "The metadata store cannot be asked now; try again.");
+        assertRefused(topic("a", 1, 1), ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
         cluster.store.line = Line.WHOLE;
         assertThat(create(topic("a", 1, 1)).errorCode()).isZero();
     }
 
     @Test
-    void recognisesWhoTriesAgainAfterALostAnswer() {
+    void recognisesARetryAfterAnUnknownOutcome() {
         cluster.store.line = Line.ANSWER_LOST;
         assertThat(create(topic("a", 3, 1)).errorCode()).isEqualTo(ErrorCode.NOT_CONTROLLER.code());
         UUID id = cluster.topic("a").id();
@@ -461,7 +461,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void takesAnotherWishForTheSameNameAsAnother() {
+    void aDifferentRequestForTheSameNameIsNotARetry() {
         cluster.store.line = Line.ANSWER_LOST;
         create(topic("a", 3, 1));
         cluster.store.line = Line.WHOLE;
@@ -469,7 +469,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void remembersALostAnswerNoLongerThanAClientTries() {
+    void anUnknownOutcomeExpires() {
         cluster.store.line = Line.ANSWER_LOST;
         create(topic("a", 3, 1));
         cluster.store.line = Line.WHOLE;
@@ -478,7 +478,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void oldVersionsAreAnsweredToo() {
+    void supportsOldVersions() {
         for (int version = 2; version <= 7; version++) {
             CreateTopicsResponse response =
                     cluster.connection(version).answer(handler(), request(topic("v" + version, 1, 1)));
@@ -487,7 +487,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void aNodeWithoutRoomCreatesNothingAndSaysSo() {
+    void aNodeWithAFullDiskRejectsNewTopics() {
         shortage = "the disk of the node is short";
         assertRefused(topic("t", 1, 1), ErrorCode.KAFKA_STORAGE_ERROR, "the disk of the node is short");
         assertThat(cluster.image().topic("t")).isNull();

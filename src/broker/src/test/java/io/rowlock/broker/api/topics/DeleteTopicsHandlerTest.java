@@ -91,7 +91,7 @@ class DeleteTopicsHandlerTest {
     }
 
     @Test
-    void refusesWhatItCannotMakeOut() {
+    void rejectsTopicsThatItCannotIdentify() {
         UUID a = cluster.create("a", List.of(1)).id();
         UUID b = cluster.create("b", List.of(1)).id();
         UUID nobody = new UUID(7, 7);
@@ -149,7 +149,7 @@ class DeleteTopicsHandlerTest {
     }
 
     @Test
-    void answersOnlyWhenTheTopicIsGoneHereOrTheTimeIsUp() {
+    void respondsAfterTheLocalDeletionOrTheTimeout() {
         cluster.create("a", List.of(1));
         cluster.create("b", List.of(1));
         CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -166,7 +166,7 @@ class DeleteTopicsHandlerTest {
     }
 
     @Test
-    void tellsWhoTriesAgainAfterALostAnswerThatItIsDone() {
+    void aRetryAfterAnUnknownOutcomeSucceeds() {
         UUID id = cluster.create("a", List.of(1)).id();
         cluster.store.line = Line.ANSWER_LOST;
         assertThat(error(delete(named("a")).get(0))).isEqualTo(ErrorCode.NOT_CONTROLLER);
@@ -211,7 +211,7 @@ class DeleteTopicsHandlerTest {
     }
 
     @Test
-    void remembersABoundedNumberOfLostAnswers() {
+    void remembersABoundedNumberOfUnknownOutcomes() {
         UnknownOutcomes<Integer> unknown = new UnknownOutcomes<>(cluster.time);
         for (int i = 0; i < UnknownOutcomes.ENTRIES_MAX; i++) {
             unknown.remember("t" + i, i);

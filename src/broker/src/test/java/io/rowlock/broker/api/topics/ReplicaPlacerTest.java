@@ -210,7 +210,7 @@ class ReplicaPlacerTest {
     }
 
     @Test
-    void whatADeadNodeLedGoesToAllOthers() {
+    void aFailedNodesLeadershipsSpreadOverAllOthers() {
         for (int count = 3; count <= 8; count++) {
             for (int factor = 2; factor <= 3; factor++) {
                 for (int seed = 0; seed < 20; seed++) {

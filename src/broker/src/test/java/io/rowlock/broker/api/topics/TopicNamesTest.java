@@ -27,7 +27,7 @@ class TopicNamesTest {
         "ä,'Topic name is invalid: ''ä'' contains one or more characters other than ASCII alphanumerics, ''.'', ''_'' and"
                 + " ''-'''"
     })
-    void refusesTheRestWithKafkasSentences(String name, String problem) {
+    void rejectsTheRestWithKafkasSentences(String name, String problem) {
         assertThat(TopicNames.problem(name)).isEqualTo(problem);
     }
 

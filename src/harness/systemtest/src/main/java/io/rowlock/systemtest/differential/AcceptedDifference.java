@@ -11,50 +11,50 @@ import java.util.function.Predicate;
 public enum AcceptedDifference {
     SERVED_APIS(
             "ApiVersions lists fewer APIs",
-            "only what works is advertised",
+            "only supported APIs are advertised",
             d -> d.api().equals("ApiVersions") && d.path().equals("api_keys[]") && isAbsent(d.rowlock())),
     FEATURES(
             "ApiVersions lists other features",
             "Rowlock has feature levels of its own, and no metadata.version or kraft.version",
             d -> d.api().equals("ApiVersions") && d.path().matches("(supported|finalized)_features.*")),
     CLUSTER_WIDE_MIN_INSYNC(
-            "min.insync.replicas of a topic that does not set it is a default",
-            "Kafka keeps a cluster-wide dynamic value of it for its eligible leader replicas (KIP-966)",
+            "DescribeConfigs reports an unset min.insync.replicas as a default value",
+            "Kafka stores a cluster-wide dynamic value for its eligible leader replicas (KIP-966)",
             d -> d.element().contains("/min.insync.replicas") && d.path().matches(".*(source|synonyms\\[\\])")),
     VALIDATED_TOPIC_ID(
-            "CreateTopics that only validates gives no topic id",
-            "Kafka gives one that no topic will ever have",
+            "CreateTopics with `validate_only` returns no topic id",
+            "Kafka returns an id that no topic will ever have",
             d -> d.api().equals("CreateTopics")
                     && d.path().equals("topics[].topic_id")
                     && d.rowlock().equals("zero")),
     INTERNAL_TOPICS(
             "No internal topics",
-            "committed offsets are kept in PostgreSQL",
+            "committed offsets are stored in PostgreSQL",
             d -> d.element().matches("(\\d+:)?__consumer_offsets(/.*)?") && isAbsent(d.rowlock())),
     NAMED_TWICE(
-            "What a request names twice is answered once",
-            "a small request must not make a large answer, and who asks finds it by name",
+            "DescribeGroups and OffsetFetch return one result for an entry that the request repeats",
+            "a small request must not cause a large response, and clients look results up by name",
             d -> d.api().matches("DescribeGroups|OffsetFetch") && d.element().matches(".*\\(\\d+\\)(/.*)?")),
     NOTHING_ASKED(
-            "A topic named without partitions stands in the answer without partitions",
-            "Kafka leaves it out here and there; nothing was asked about it",
+            "A topic that is requested without partitions appears in the response with an empty list",
+            "Kafka omits it in some APIs; the entry carries no information",
             d -> d.api().matches("OffsetCommit|OffsetDelete|DeleteRecords|Produce|AlterReplicaLogDirs")
                     && d.path().matches("(topics|responses|results)\\[\\]")
                     && isAbsent(d.kafka())
                     && d.rowlock().matches(".*partition(s|_responses)=\\[\\]\\}")),
     CUT_BATCHES(
             "Fetch sends whole batches only",
-            "Kafka fills up what room is left with the beginning of a batch, which every client drops",
+            "Kafka fills the remaining space with a partial batch, which every client discards",
             d -> d.api().equals("Fetch")
                     && d.path().endsWith("records.trailing_bytes")
                     && d.rowlock().equals("0")),
     DOCUMENTATION(
-            "The documentation of settings has other words",
-            "it tells what they do here",
+            "The documentation of settings is worded differently",
+            "it describes their effect in Rowlock",
             d -> d.api().equals("DescribeConfigs") && d.path().endsWith(".documentation")),
     WORDS(
-            "Error messages have other words",
-            "they say what to write instead; clients decide by the error code",
+            "Error messages are worded differently",
+            "they say how to fix the error; clients act on the error code",
             d -> d.path().endsWith("error_message") && isText(d.kafka()) && isText(d.rowlock())),
     MORE_WORDS(
             "Produce and DeleteGroups add an error message where Kafka returns only the error code",
@@ -64,55 +64,54 @@ public enum AcceptedDifference {
                     && d.kafka().equals("null")
                     && isText(d.rowlock())),
     TIME_OF_DUPLICATE(
-            "The answer to a batch that is in the log already names no time of appending where its topic keeps the"
-                    + " producers' times",
-            "Kafka names the time of its last record there, which is no time of appending",
+            "The response to a duplicate batch has no log append time if the topic uses `CreateTime`",
+            "Kafka returns the timestamp of the batch's last record, which is not an append time",
             d -> d.api().equals("Produce")
                     && d.path().endsWith("log_append_time_ms")
                     && d.kafka().matches("\\d+")
                     && d.rowlock().equals("-1")),
     LAST_SEEN(
-            "DescribeProducers tells when a producer last wrote",
-            "Kafka tells its last batch's largest timestamp, which may be any",
+            "DescribeProducers returns the time of a producer's last write",
+            "Kafka returns the largest timestamp of the last batch, which the producer can choose freely",
             d -> d.api().equals("DescribeProducers") && d.path().endsWith(".last_timestamp")),
     BEGINS_IN_THE_MIDDLE(
-            "A producer that is not known to a partition and does not begin with sequence 0 is told"
-                    + " `NOT_LEADER_OR_FOLLOWER` once, upon which clients send all again, in order",
-            "Kafka takes the batch. If the producer's first one was refused, as while a leader changes, that is shut out"
-                    + " from then on and lost after two minutes (KAFKA-14359)",
+            "An unknown producer whose first batch does not have sequence 0 receives"
+                    + " `NOT_LEADER_OR_FOLLOWER` once, so that it resends all batches in order",
+            "Kafka accepts the batch. If the producer's first batch was rejected, as during a leader"
+                    + " change, its retries then fail and it is lost after 2 minutes (KAFKA-14359)",
             d -> d.api().equals("Produce")
                     && d.path().endsWith("error_code")
                     && d.kafka().equals("NONE")
                     && d.rowlock().equals("NOT_LEADER_OR_FOLLOWER")),
     BYTES_LEFT_OVER(
-            "A batch that says to be shorter than it is is INVALID_RECORD",
-            "Kafka finds its checksum wrong before it finds bytes behind it; nothing is appended either way",
+            "A batch with a length field that is too small returns `INVALID_RECORD`",
+            "Kafka detects the wrong checksum first and returns `CORRUPT_MESSAGE`; nothing is appended either way",
             d -> d.api().equals("Produce")
                     && d.path().endsWith("error_code")
                     && d.kafka().equals("CORRUPT_MESSAGE")
                     && d.rowlock().equals("INVALID_RECORD")),
     METADATA_FIRST(
-            "OffsetCommit refuses metadata that is too large before it looks at the group",
+            "OffsetCommit rejects oversized metadata before it checks the group",
             "nothing is committed either way",
             d -> d.api().equals("OffsetCommit")
                     && d.path().endsWith("error_code")
                     && d.rowlock().equals("OFFSET_METADATA_TOO_LARGE")),
     ACKS_FIRST(
-            "Produce refuses acks that do not exist before it looks at partitions and records",
+            "Produce rejects an invalid acks value before it checks partitions and records",
             "nothing is appended either way",
             d -> d.api().equals("Produce")
                     && d.path().endsWith("error_code")
                     && d.rowlock().equals("INVALID_REQUIRED_ACKS")),
     UNKNOWN_RESOURCES(
-            "DescribeConfigs tells of the resources it knows where a request names one of an unknown type",
-            "Kafka refuses the whole request, also what is right in it",
+            "DescribeConfigs describes the valid resources of a request that includes an unknown resource type",
+            "Kafka rejects the whole request",
             d -> d.api().equals("DescribeConfigs")
                     && d.path().equals("results[].error_code")
                     && d.kafka().equals("INVALID_REQUEST")
                     && !d.rowlock().equals("INVALID_REQUEST")),
     KAFKA_FAILS(
-            "Rowlock answers where Apache Kafka fails with UNKNOWN_SERVER_ERROR",
-            "an exception inside Kafka is nothing that a client relies on",
+            "Rowlock returns a result or a specific error where Apache Kafka fails with `UNKNOWN_SERVER_ERROR`",
+            "clients do not rely on exceptions inside Kafka",
             d -> d.path().endsWith("error_code") && d.kafka().equals("UNKNOWN_SERVER_ERROR"));
 
     private final String title;

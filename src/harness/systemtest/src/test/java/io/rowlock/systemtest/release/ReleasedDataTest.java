@@ -43,7 +43,7 @@ class ReleasedDataTest {
             assertWhole(node.bootstrap(), Release.lines("node-contents.txt"));
             // Only a busy machine causes that warning.
             assertThat(node.standardOutput().lines())
-                    .filteredOn(line -> !line.contains("Groups are still being loaded"))
+                    .filteredOn(line -> !line.contains("Groups are still loading"))
                     .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
         }
     }
