@@ -27,15 +27,15 @@ public record Metric(Kind kind, String name, String help, List<String> labels) {
         }
     }
 
-    public static Metric counter(String name, String meaning, String... labels) {
-        return new Metric(Kind.COUNTER, name, meaning, List.of(labels));
+    public static Metric counter(String name, String help, String... labels) {
+        return new Metric(Kind.COUNTER, name, help, List.of(labels));
     }
 
-    public static Metric gauge(String name, String meaning, String... labels) {
-        return new Metric(Kind.GAUGE, name, meaning, List.of(labels));
+    public static Metric gauge(String name, String help, String... labels) {
+        return new Metric(Kind.GAUGE, name, help, List.of(labels));
     }
 
-    public static Metric histogram(String name, String meaning, String... labels) {
-        return new Metric(Kind.HISTOGRAM, name, meaning, List.of(labels));
+    public static Metric histogram(String name, String help, String... labels) {
+        return new Metric(Kind.HISTOGRAM, name, help, List.of(labels));
     }
 }

@@ -178,7 +178,7 @@ final class FetchPlan {
             LogSnapshot log,
             @Nullable EpochEnd diverging,
             @Nullable FetchSlice slice,
-            boolean crowdedOut,
+            boolean noRoom,
             int preferredReadReplica) {
         return new PartitionFetchResult(
                 target,
@@ -188,7 +188,7 @@ final class FetchPlan {
                 log.startOffset(),
                 diverging,
                 slice,
-                crowdedOut,
+                noRoom,
                 preferredReadReplica);
     }
 
