@@ -48,15 +48,15 @@ public final class AlterPartitionReassignmentsHandler
         boolean anyFactor = context.apiVersion() < REPLICATION_FACTOR_VERSION || request.allowReplicationFactorChange();
         ReassignmentPlan plan = new ReassignmentPlan(image.get(), request.topics(), anyFactor);
         if (plan.reassignments().isEmpty()) {
-            reply.accept(response(anyFactor, plan.answer(Map.of())));
+            reply.accept(response(anyFactor, plan.results(Map.of())));
             return;
         }
         CompletionStage<List<ReassignableTopicResponse>> done = store.reassign(plan.reassignments())
                 .thenCompose(
-                        result -> served.apply(result.version()).thenApply(known -> plan.answer(result.outcomes())));
+                        result -> served.apply(result.version()).thenApply(known -> plan.results(result.outcomes())));
         Deadline.limit(
-                        done.handle((answer, failure) ->
-                                failure == null ? response(anyFactor, answer) : failed(anyFactor, plan, failure)),
+                        done.handle((topics, failure) ->
+                                failure == null ? response(anyFactor, topics) : failed(anyFactor, plan, failure)),
                         context.scheduler(),
                         Deadline.ofMillis(request.timeoutMs()),
                         () -> response(

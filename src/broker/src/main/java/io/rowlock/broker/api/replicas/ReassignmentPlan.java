@@ -29,14 +29,14 @@ final class ReassignmentPlan {
     /**
      * One partition of the response.
      *
-     * @param refusal the error that is known without the store; null if the store decides
+     * @param rejection the error that is known without the store; null if the store decides
      * @param predicted the outcome according to this node's metadata. It is reported if another entry replaces this one
      */
     private record Entry(
-            ReassignablePartition asked,
+            ReassignablePartition requested,
             @Nullable PartitionId id,
             int replicasBefore,
-            @Nullable PartitionError refusal,
+            @Nullable PartitionError rejection,
             @Nullable ReassignmentOutcome predicted) {}
 
     private record Topic(String name, List<Entry> entries) {}
@@ -49,32 +49,33 @@ final class ReassignmentPlan {
     private final ErrorMessageBudget messages = new ErrorMessageBudget();
 
     /** Runs all checks that do not need the store. */
-    ReassignmentPlan(MetadataImage now, List<ReassignableTopic> asked, boolean factorMayChange) {
+    ReassignmentPlan(MetadataImage now, List<ReassignableTopic> requested, boolean factorMayChange) {
         this.factorMayChange = factorMayChange;
-        for (ReassignableTopic topic : asked) {
+        for (ReassignableTopic topic : requested) {
             List<Entry> entries = new ArrayList<>(topic.partitions().size());
             topic.partitions().forEach(partition -> entries.add(entry(now, topic.name(), partition)));
             topics.add(new Topic(topic.name(), entries));
         }
     }
 
-    private Entry entry(MetadataImage now, String name, ReassignablePartition asked) {
+    private Entry entry(MetadataImage now, String name, ReassignablePartition requested) {
         TopicInfo topic = now.topic(name);
-        int index = asked.partitionIndex();
+        int index = requested.partitionIndex();
         if (topic == null) {
-            return unknown(asked, "Unable to find a topic named " + name + ".");
+            return unknown(requested, "Unable to find a topic named " + name + ".");
         }
         if (index < 0 || index >= topic.partitions().size()) {
-            return unknown(asked, "Unable to find partition " + name + ":" + index + ".");
+            return unknown(requested, "Unable to find partition " + name + ":" + index + ".");
         }
-        List<Integer> replicas = asked.replicas();
+        List<Integer> replicas = requested.replicas();
         String problem = replicas == null ? null : Placement.problem(now, replicas);
         if (problem != null) {
-            return new Entry(asked, null, 0, new PartitionError(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem), null);
+            return new Entry(
+                    requested, null, 0, new PartitionError(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem), null);
         }
         PartitionId id = new PartitionId(topic.id(), index);
         PartitionInfo partition = topic.partitions().get(index);
-        Entry entry = new Entry(asked, id, partition.targetReplicas().size(), null, predict(replicas, partition));
+        Entry entry = new Entry(requested, id, partition.targetReplicas().size(), null, predict(replicas, partition));
         applied.merge(
                 id, entry, (earlier, later) -> later.predicted() == ReassignmentOutcome.ACCEPTED ? later : earlier);
         return entry;
@@ -89,33 +90,34 @@ final class ReassignmentPlan {
                 : ReassignmentOutcome.REPLICATION_FACTOR_CHANGED;
     }
 
-    private static Entry unknown(ReassignablePartition asked, String message) {
-        return new Entry(asked, null, 0, new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message), null);
+    private static Entry unknown(ReassignablePartition requested, String message) {
+        return new Entry(requested, null, 0, new PartitionError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, message), null);
     }
 
     /** The reassignments to pass to the store. */
     Map<PartitionId, Reassignment> reassignments() {
         Map<PartitionId, Reassignment> wanted = new LinkedHashMap<>();
         applied.forEach(
-                (id, entry) -> wanted.put(id, new Reassignment(entry.asked().replicas(), factorMayChange)));
+                (id, entry) -> wanted.put(id, new Reassignment(entry.requested().replicas(), factorMayChange)));
         return wanted;
     }
 
     /** @param outcomes one for each of {@link #reassignments} */
-    List<ReassignableTopicResponse> answer(Map<PartitionId, ReassignmentOutcome> outcomes) {
-        return answers(entry -> {
-            PartitionError known = entry.refusal();
+    List<ReassignableTopicResponse> results(Map<PartitionId, ReassignmentOutcome> outcomes) {
+        return topicResults(entry -> {
+            PartitionError known = entry.rejection();
             if (known != null) {
                 return known;
             }
-            return refusal(entry, entry.equals(applied.get(entry.id())) ? outcomes.get(entry.id()) : entry.predicted());
+            return rejection(
+                    entry, entry.equals(applied.get(entry.id())) ? outcomes.get(entry.id()) : entry.predicted());
         });
     }
 
     /** The response if the outcome of the store call is unknown. */
     List<ReassignableTopicResponse> failed(ErrorCode error, String message) {
-        return answers(entry -> {
-            PartitionError known = entry.refusal();
+        return topicResults(entry -> {
+            PartitionError known = entry.rejection();
             return known != null ? known : new PartitionError(error, message);
         });
     }
@@ -124,28 +126,28 @@ final class ReassignmentPlan {
         PartitionError of(Entry entry);
     }
 
-    private List<ReassignableTopicResponse> answers(Verdict verdict) {
+    private List<ReassignableTopicResponse> topicResults(Verdict verdict) {
         return topics.stream()
                 .map(topic -> new ReassignableTopicResponse()
                         .setName(topic.name())
                         .setPartitions(topic.entries().stream()
-                                .map(entry -> answer(entry, verdict.of(entry)))
+                                .map(entry -> partitionResult(entry, verdict.of(entry)))
                                 .toList()))
                 .toList();
     }
 
-    private ReassignablePartitionResponse answer(Entry entry, PartitionError verdict) {
+    private ReassignablePartitionResponse partitionResult(Entry entry, PartitionError verdict) {
         return new ReassignablePartitionResponse()
-                .setPartitionIndex(entry.asked().partitionIndex())
+                .setPartitionIndex(entry.requested().partitionIndex())
                 .setErrorCode(verdict.error().code())
                 .setErrorMessage(messages.admit(verdict.message()));
     }
 
-    private static PartitionError refusal(Entry entry, @Nullable ReassignmentOutcome outcome) {
+    private static PartitionError rejection(Entry entry, @Nullable ReassignmentOutcome outcome) {
         if (outcome == null) {
             throw new IllegalStateException("the store returned no outcome for " + entry.id());
         }
-        List<Integer> replicas = entry.asked().replicas();
+        List<Integer> replicas = entry.requested().replicas();
         return switch (outcome) {
             case ACCEPTED -> new PartitionError(ErrorCode.NONE, null);
             case NOT_IN_PROGRESS -> new PartitionError(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, null);
