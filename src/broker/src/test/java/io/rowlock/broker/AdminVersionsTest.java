@@ -53,6 +53,10 @@ import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
+import io.rowlock.protocol.message.UnregisterBrokerRequest;
+import io.rowlock.protocol.message.UnregisterBrokerResponse;
+import io.rowlock.protocol.message.UpdateFeaturesRequest;
+import io.rowlock.protocol.message.UpdateFeaturesResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.io.IOException;
@@ -75,7 +79,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every version of the admin APIs for partitions and replicas, including error responses. */
+/** Every version of the admin APIs for partitions, replicas, features and brokers, including error responses. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AdminVersionsTest {
@@ -87,7 +91,9 @@ class AdminVersionsTest {
             ApiKey.DESCRIBE_PRODUCERS,
             ApiKey.ELECT_LEADERS,
             ApiKey.ALTER_PARTITION_REASSIGNMENTS,
-            ApiKey.LIST_PARTITION_REASSIGNMENTS);
+            ApiKey.LIST_PARTITION_REASSIGNMENTS,
+            ApiKey.UPDATE_FEATURES,
+            ApiKey.UNREGISTER_BROKER);
 
     private static final String TOPIC = "orders";
     private static final int PRODUCER = 4711;
@@ -173,8 +179,32 @@ class AdminVersionsTest {
             case ELECT_LEADERS -> electsLeaders(version);
             case ALTER_PARTITION_REASSIGNMENTS -> reassigns(version);
             case LIST_PARTITION_REASSIGNMENTS -> listsReassignments(version);
-            default -> throw new AssertionError("nothing asks " + api);
+            case UPDATE_FEATURES -> updatesFeatures(version);
+            case UNREGISTER_BROKER -> unregistersBrokers(version);
+            default -> throw new AssertionError("no test for " + api);
         }
+    }
+
+    private void updatesFeatures(int version) throws IOException {
+        UpdateFeaturesRequest request = new UpdateFeaturesRequest().setTimeoutMs(30_000);
+        UpdateFeaturesResponse empty = ask(ApiKey.UPDATE_FEATURES, version, request);
+        assertThat(empty.errorCode()).isZero();
+
+        request.setFeatureUpdates(List.of(
+                new UpdateFeaturesRequest.FeatureUpdateKey().setFeature(UNKNOWN).setMaxVersionLevel((short) 1)));
+        UpdateFeaturesResponse unknown = ask(ApiKey.UPDATE_FEATURES, version, request);
+        assertThat(unknown.errorCode()).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION.code());
+        assertThat(unknown.errorMessage()).contains(UNKNOWN);
+    }
+
+    private void unregistersBrokers(int version) throws IOException {
+        UnregisterBrokerResponse unknown =
+                ask(ApiKey.UNREGISTER_BROKER, version, new UnregisterBrokerRequest().setBrokerId(7));
+        assertThat(unknown.errorCode()).isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED.code());
+
+        UnregisterBrokerResponse running =
+                ask(ApiKey.UNREGISTER_BROKER, version, new UnregisterBrokerRequest().setBrokerId(1));
+        assertThat(running.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }
 
     private void create(String topic, int partitions) throws IOException {
