@@ -28,6 +28,7 @@ import io.rowlock.broker.replication.FetcherContext;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.ReplicaFetcherManager;
 import io.rowlock.broker.replication.ReplicationThrottle;
+import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
@@ -369,7 +370,8 @@ public final class Broker {
                         settings,
                         connections,
                         apis(),
-                        metrics.requests()));
+                        metrics.requests(),
+                        new AuditLog(ports.clock())));
     }
 
     /** The listener for peers, not started yet. The limits on client connections do not apply to it. */
@@ -387,7 +389,8 @@ public final class Broker {
                         settings,
                         peerConnections,
                         apis(),
-                        metrics.requests()));
+                        metrics.requests(),
+                        new AuditLog(ports.clock())));
     }
 
     /** Reports requests to {@code trace} from now on. */

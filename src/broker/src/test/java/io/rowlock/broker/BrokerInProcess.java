@@ -11,6 +11,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
@@ -102,7 +103,34 @@ public final class BrokerInProcess implements AutoCloseable {
             Map<String, String> settings,
             Bounds bounds)
             throws IOException {
-        this(FIRST_NODE, false, disk, data, store, groupStore, durability, settings, bounds);
+        this(
+                FIRST_NODE,
+                false,
+                disk,
+                data,
+                store,
+                groupStore,
+                durability,
+                settings,
+                bounds,
+                ListenerSecurity.PLAINTEXT);
+    }
+
+    /** With a client listener that is secured. */
+    public BrokerInProcess(
+            Path data, InMemoryMetadataStore store, Map<String, String> settings, ListenerSecurity security)
+            throws IOException {
+        this(
+                FIRST_NODE,
+                false,
+                new RealDisk(),
+                data,
+                store,
+                new InMemoryGroupStore(store, new SystemClock()),
+                Durability.ASYNC,
+                settings,
+                new Bounds(20, 64 << 20),
+                security);
     }
 
     /** One of several nodes, in a rack of its own: it serves the others, and follows them. */
@@ -114,7 +142,17 @@ public final class BrokerInProcess implements AutoCloseable {
             Durability durability,
             Map<String, String> settings)
             throws IOException {
-        this(nodeId, true, new RealDisk(), data, store, groupStore, durability, settings, new Bounds(20, 64 << 20));
+        this(
+                nodeId,
+                true,
+                new RealDisk(),
+                data,
+                store,
+                groupStore,
+                durability,
+                settings,
+                new Bounds(20, 64 << 20),
+                ListenerSecurity.PLAINTEXT);
     }
 
     private BrokerInProcess(
@@ -126,7 +164,8 @@ public final class BrokerInProcess implements AutoCloseable {
             GroupStore groupStore,
             Durability durability,
             Map<String, String> settings,
-            Bounds bounds)
+            Bounds bounds,
+            ListenerSecurity security)
             throws IOException {
         SystemClock clock = new SystemClock();
         SystemRandom random = new SystemRandom();
@@ -134,7 +173,8 @@ public final class BrokerInProcess implements AutoCloseable {
         Socket peerReservation = withPeers ? reservePort(random, 21_000) : null;
         port = clientReservation.getLocalPort();
         Map<String, Endpoint> endpoints = new HashMap<>();
-        endpoints.put("client", new Endpoint("127.0.0.1", port, "PLAINTEXT"));
+        endpoints.put(
+                "client", new Endpoint("127.0.0.1", port, security.protocol().name()));
         if (peerReservation != null) {
             endpoints.put("peer", new Endpoint("127.0.0.1", peerReservation.getLocalPort(), "PLAINTEXT"));
         }
@@ -175,7 +215,7 @@ public final class BrokerInProcess implements AutoCloseable {
         metadata.start();
         Wait.result(broker.awaitServed(membership.registered().version()));
         Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
-        listener = broker.listener(vertx, new RunningBroker.Address("client", "127.0.0.1", port));
+        listener = broker.listener(vertx, new RunningBroker.Address("client", "127.0.0.1", port, security));
         clientReservation.close();
         Wait.result(listener.start());
     }

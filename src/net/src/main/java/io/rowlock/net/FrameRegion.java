@@ -1,6 +1,7 @@
 package io.rowlock.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
 import io.rowlock.protocol.BufferRecords;
@@ -83,6 +84,30 @@ final class FrameRegion extends AbstractReferenceCounted implements FileRegion {
                 : target.write(gather());
         advance(moved);
         return moved;
+    }
+
+    /** Copies the next bytes into a new buffer, for a connection that encrypts them. */
+    ByteBuf read(ByteBufAllocator allocator, int bytesMax) throws IOException {
+        int size = (int) Math.min(bytesMax, count - transferred);
+        ByteBuf chunk = allocator.directBuffer(size, size);
+        try {
+            ByteBuffer target = chunk.nioBuffer(0, size);
+            while (target.hasRemaining()) {
+                Records piece = pieces.get(next);
+                int length = Math.min(piece.sizeInBytes() - sentOfNext, target.remaining());
+                if (piece instanceof TransferableRecords inFile) {
+                    inFile.readInto(sentOfNext, target);
+                } else {
+                    ByteBuf bytes = ((BufferRecords) piece).buffer();
+                    target.put(bytes.nioBuffer(bytes.readerIndex() + sentOfNext, length));
+                }
+                advance(length);
+            }
+            return chunk.writerIndex(size);
+        } catch (IOException | RuntimeException | Error e) {
+            chunk.release();
+            throw e;
+        }
     }
 
     private static boolean isLong(TransferableRecords inFile) {

@@ -5,8 +5,8 @@ import io.netty.channel.FileRegion;
 import io.netty.channel.MessageSizeEstimator;
 
 /** Counts file regions as pending write bytes, which Netty's default estimator does not. */
-final class PendingBytesEstimator implements MessageSizeEstimator, MessageSizeEstimator.Handle {
-    static final PendingBytesEstimator INSTANCE = new PendingBytesEstimator();
+public final class PendingBytesEstimator implements MessageSizeEstimator, MessageSizeEstimator.Handle {
+    public static final PendingBytesEstimator INSTANCE = new PendingBytesEstimator();
 
     private PendingBytesEstimator() {}
 

@@ -1,7 +1,10 @@
 package io.rowlock.net;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.PendingWriteQueue;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslHandler;
 import io.rowlock.ports.Scheduler;
 import java.util.function.Consumer;
 
@@ -42,10 +45,17 @@ public final class SocketReceiver {
         return reader;
     }
 
-    /** Makes the channel read into the reader's buffers, and count its unsent bytes. */
+    /** Makes the channel read into the reader's buffers, and count its unsent bytes. TLS must already be installed. */
     public void attach() {
+        ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
+        if (tls == null) {
+            channel.config().setRecvByteBufAllocator(new InPlaceReceiveAllocator(reader));
+        } else {
+            channel.pipeline()
+                    .addAfter(tls.name(), null, new DecryptedInput(reader))
+                    .addAfter(tls.name(), null, new ChunkedOutput(new PendingWriteQueue(channel)));
+        }
         channel.config()
-                .setRecvByteBufAllocator(new InPlaceReceiveAllocator(reader))
                 .setMessageSizeEstimator(PendingBytesEstimator.INSTANCE)
                 .setWriteBufferWaterMark(
                         new WriteBufferWaterMark(limits.pendingWriteBytesMax() / 2, limits.pendingWriteBytesMax()));

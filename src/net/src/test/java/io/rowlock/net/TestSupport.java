@@ -84,11 +84,12 @@ public final class TestSupport {
         }
 
         @Override
-        public void readInto(ByteBuffer target) throws IOException {
-            if (channel.read(target.slice(target.position(), sizeInBytes), 0) < sizeInBytes) {
+        public void readInto(int from, ByteBuffer target) throws IOException {
+            int length = Math.min(sizeInBytes - from, target.remaining());
+            if (channel.read(target.slice(target.position(), length), from) < length) {
                 throw new EOFException();
             }
-            target.position(target.position() + sizeInBytes);
+            target.position(target.position() + length);
         }
 
         @Override

@@ -25,7 +25,17 @@ public interface TransferableRecords extends Records {
      * @throws java.io.EOFException if the file ends before these records do
      * @throws IOException if reading fails
      */
-    void readInto(ByteBuffer target) throws IOException;
+    default void readInto(ByteBuffer target) throws IOException {
+        readInto(0, target);
+    }
+
+    /**
+     * Reads the bytes starting at {@code from}, until these records end or {@code target} is full.
+     *
+     * @throws java.io.EOFException if the file ends before these records do
+     * @throws IOException if reading fails
+     */
+    void readInto(int from, ByteBuffer target) throws IOException;
 
     /**
      * Releases the file. The last holder calls it exactly once: the sender of the response, or its creator if it was

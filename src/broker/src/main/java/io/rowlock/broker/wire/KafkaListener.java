@@ -2,6 +2,7 @@ package io.rowlock.broker.wire;
 
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.server.TcpServer;
@@ -26,12 +27,13 @@ public final class KafkaListener {
             TcpServer.Settings settings,
             ConnectionResources shared,
             ApiTable apis,
-            RequestMetrics metrics) {
-        this.server = new TcpServer(
-                vertx,
-                settings,
-                shared,
-                connection -> new ClientConnection(connection, name, kind, security, apis, metrics, shared.log()));
+            RequestMetrics metrics,
+            AuditLog audit) {
+        this.server = new TcpServer(vertx, settings, shared, security.tls(), connection -> {
+            ClientConnection client =
+                    new ClientConnection(connection, name, kind, security, apis, metrics, shared.log());
+            return security.tls() == null ? client : new TlsAuthentication(connection, client, kind, audit);
+        });
     }
 
     /**

@@ -12,6 +12,7 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
@@ -124,7 +125,8 @@ class KafkaListenerTest {
                 new TcpServer.Settings("127.0.0.1", onPort, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
                 apis,
-                new RequestMetrics(CLOCK));
+                new RequestMetrics(CLOCK),
+                new AuditLog(CLOCK));
     }
 
     private void never(RequestContext context, ApiMessage request, Consumer<ApiMessage> reply) {
@@ -465,7 +467,8 @@ class KafkaListenerTest {
                 new TcpServer.Settings("127.0.0.1", port, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
                 new ApiTable.Builder().build(CLUSTER, NODE, () -> MetadataImage.EMPTY),
-                new RequestMetrics(CLOCK));
+                new RequestMetrics(CLOCK),
+                new AuditLog(CLOCK));
         assertThatThrownBy(() -> second.start().toCompletableFuture().get())
                 .hasCauseInstanceOf(ListenException.class)
                 .hasMessageContaining("cannot listen on 127.0.0.1:" + port);
@@ -493,8 +496,8 @@ class KafkaListenerTest {
         }
 
         @Override
-        public void readInto(ByteBuffer target) {
-            target.put(new byte[size]);
+        public void readInto(int from, ByteBuffer target) {
+            target.put(new byte[Math.min(size - from, target.remaining())]);
         }
 
         @Override

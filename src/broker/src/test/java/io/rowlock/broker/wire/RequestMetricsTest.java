@@ -12,12 +12,14 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.MemoryBudget;
 import io.rowlock.net.server.TcpServer;
+import io.rowlock.ports.SystemClock;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
@@ -56,7 +58,8 @@ class RequestMetricsTest {
                 new ApiTable.Builder()
                         .serve(ApiKey.FETCH, AuthorizationRule.open(), this::fetch, ListenerKind.CLIENT)
                         .build("AAAAAAAAAAAAAAAAAAAAAQ", 1, () -> MetadataImage.EMPTY),
-                figures);
+                figures,
+                new AuditLog(new SystemClock()));
     }
 
     /** Works for 1 s, waits for 30 s, works for 2 s, waits for 10 s, and works for 4 s. */

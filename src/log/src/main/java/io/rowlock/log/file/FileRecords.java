@@ -74,14 +74,15 @@ public final class FileRecords implements TransferableRecords {
     }
 
     @Override
-    public void readInto(ByteBuffer target) throws IOException {
+    public void readInto(int from, ByteBuffer target) throws IOException {
         if (file == null) {
             return;
         }
         int limit = target.limit();
-        target.limit(target.position() + size);
+        int length = Math.min(size - from, target.remaining());
+        target.limit(target.position() + length);
         try {
-            if (file.read(position, target) < size) {
+            if (file.read(position + from, target) < length) {
                 throw truncated();
             }
             requireIntact(file);

@@ -6,12 +6,15 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.MemoryBudget;
 import io.rowlock.net.VertxInternals;
+import io.rowlock.net.tls.ClientTls;
+import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemErrors;
 import io.vertx.core.Vertx;
@@ -23,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Opens TCP connections to other nodes, spread over Vert.x's event loops. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // the channel's handler sees the close
@@ -76,9 +80,22 @@ public final class TcpPeerNetwork implements PeerNetwork {
 
     @Override
     public CompletionStage<PeerConnection> connect(String host, int port, Duration limit) {
+        return connect(host, port, null, limit);
+    }
+
+    /**
+     * Returns a network with the same limits whose connections use TLS. If a handshake is rejected, the cause of the
+     * {@link PeerUnreachableException} is an {@link javax.net.ssl.SSLException}. With TLS 1.3, a server rejects the
+     * client's certificate only after the connection is established, which fails the first request.
+     */
+    public PeerNetwork withTls(ClientTls tls) {
+        return (host, port, limit) -> connect(host, port, tls, limit);
+    }
+
+    private CompletionStage<PeerConnection> connect(String host, int port, @Nullable ClientTls tls, Duration limit) {
         CompletableFuture<PeerConnection> connected = new CompletableFuture<>();
         try {
-            open(host, port, limit, connected);
+            open(host, port, tls, limit, connected);
         } catch (RejectedExecutionException loopIsGone) {
             connected.completeExceptionally(new PeerUnreachableException(
                     "no connection to " + host + ":" + port + " while stopping", false, null));
@@ -86,9 +103,14 @@ public final class TcpPeerNetwork implements PeerNetwork {
         return connected;
     }
 
-    private void open(String host, int port, Duration limit, CompletableFuture<PeerConnection> connected) {
+    private void open(
+            String host,
+            int port,
+            @Nullable ClientTls tls,
+            Duration limit,
+            CompletableFuture<PeerConnection> connected) {
         EventLoop loop = VertxInternals.eventLoop(VertxInternals.newEventLoopContext(vertx));
-        ConnectAttempt opening = new ConnectAttempt(host + ":" + port);
+        ConnectAttempt opening = new ConnectAttempt(host, port, tls, connected);
         ChannelFuture attempt = VertxInternals.clientBootstrap(vertx, loop)
                 .resolver(names)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(Integer.MAX_VALUE, limit.toMillis()))
@@ -96,46 +118,78 @@ public final class TcpPeerNetwork implements PeerNetwork {
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(opening)
                 .connect(InetSocketAddress.createUnresolved(host, port));
-        // Netty's connect timeout does not cover name resolution.
+        // Netty's connect timeout covers neither name resolution nor the handshake.
         var timer = loop.schedule(
-                () -> {
-                    if (connected.completeExceptionally(new PeerUnreachableException(
-                            opening.peer + " could not be reached within " + limit.toMillis() + " ms", false, null))) {
-                        attempt.cancel(false);
-                    }
-                },
-                Math.max(0, limit.toNanos()),
-                TimeUnit.NANOSECONDS);
-        attempt.addListener(any -> {
-            timer.cancel(false);
-            opening.done(attempt, connected);
-        });
+                () -> opening.timedOut(attempt, limit), Math.max(0, limit.toNanos()), TimeUnit.NANOSECONDS);
+        connected.whenComplete((connection, failure) -> timer.cancel(false));
+        attempt.addListener(any -> opening.done(attempt));
     }
 
-    /** One connection attempt. It installs the handler before the first byte can arrive. */
+    /** One connection attempt. It installs the handlers before the first byte can arrive. */
     private final class ConnectAttempt extends ChannelInitializer<Channel> {
+        private final String host;
+        private final int port;
         private final String peer;
+        private final @Nullable ClientTls tls;
+        private final CompletableFuture<PeerConnection> connected;
         private final CompletableFuture<TcpPeerConnection> connection = new CompletableFuture<>();
+        private @Nullable Future<Channel> handshake;
 
-        ConnectAttempt(String peer) {
-            this.peer = peer;
+        ConnectAttempt(String host, int port, @Nullable ClientTls tls, CompletableFuture<PeerConnection> connected) {
+            this.host = host;
+            this.port = port;
+            this.peer = host + ":" + port;
+            this.tls = tls;
+            this.connected = connected;
         }
 
         @Override
         protected void initChannel(Channel channel) {
+            if (tls != null) {
+                channel.config().setAllocator(shared.allocator());
+                handshake = tls.install(channel, host, port, VertxInternals.internalWorkers(vertx));
+            }
             TcpPeerConnection made = new TcpPeerConnection(channel, shared, clientId, peer);
             channel.pipeline().addLast("kafka", made);
             connection.complete(made);
         }
 
-        void done(ChannelFuture attempt, CompletableFuture<PeerConnection> connected) {
+        void done(ChannelFuture attempt) {
+            Future<Channel> pending = handshake;
             if (!attempt.isSuccess()) {
                 // A channel that was cancelled during name resolution is still open.
                 attempt.channel().close();
                 Throwable cause = attempt.cause();
                 connected.completeExceptionally(new PeerUnreachableException(
                         "no connection to " + peer + ": " + cause.getMessage(), isConnectionRefused(cause), cause));
-            } else if (!connected.complete(connection.join())) {
+            } else if (pending == null) {
+                succeed();
+            } else {
+                pending.addListener(any -> handshakeEnded(pending));
+            }
+        }
+
+        private void handshakeEnded(Future<Channel> ended) {
+            if (ended.isSuccess()) {
+                succeed();
+            } else {
+                String reason = TlsFailures.describe(ended.cause(), "the broker");
+                connected.completeExceptionally(new PeerUnreachableException(
+                        "the TLS handshake with " + peer + " failed: " + reason, false, ended.cause()));
+            }
+        }
+
+        private void succeed() {
+            if (!connected.complete(connection.join())) {
+                connection.join().close();
+            }
+        }
+
+        void timedOut(ChannelFuture attempt, Duration limit) {
+            String what = attempt.isSuccess() ? " did not complete the TLS handshake" : " could not be reached";
+            if (connected.completeExceptionally(new PeerUnreachableException(
+                            peer + what + " within " + limit.toMillis() + " ms", false, null))
+                    && !attempt.cancel(false)) {
                 attempt.channel().close();
             }
         }

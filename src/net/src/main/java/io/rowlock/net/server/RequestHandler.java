@@ -1,5 +1,7 @@
 package io.rowlock.net.server;
 
+import javax.net.ssl.SSLSession;
+
 /** Handles the requests of one connection. Called only on the connection's event loop. */
 public interface RequestHandler {
 
@@ -8,6 +10,12 @@ public interface RequestHandler {
      * method returns, unless it is retained. An exception closes the connection.
      */
     void handle(Exchange exchange);
+
+    /** Called on a TLS connection when its handshake is complete, before the first request. */
+    default void handshakeCompleted(SSLSession session) {}
+
+    /** Called when a TLS handshake fails, unless the client only disconnected. The connection closes by itself. */
+    default void handshakeFailed(String reason) {}
 
     /** Called after a disconnect. Responses to requests in flight are dropped. */
     default void closed() {}

@@ -10,6 +10,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.EventLoopScheduler;
@@ -17,6 +19,7 @@ import io.rowlock.net.FrameException;
 import io.rowlock.net.FrameReader;
 import io.rowlock.net.ReceiveBuffer;
 import io.rowlock.net.SocketReceiver;
+import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,6 +48,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private final ResponseQueue inFlight;
 
     private @Nullable ChannelHandlerContext context;
+    private boolean handshaking;
     private boolean pumping;
     private boolean readingNow;
     private int mutes;
@@ -113,6 +117,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        handshaking = ctx.pipeline().get(SslHandler.class) != null;
         inFlight.attach(ctx);
         receiver.attach();
         if (!limits.idleMax().isZero()) {
@@ -158,8 +163,33 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshaking) {
+            if (handshake.isSuccess()) {
+                handshaking = false;
+                handler.handshakeCompleted(
+                        ctx.pipeline().get(SslHandler.class).engine().getSession());
+            } else {
+                handshakeFailed(handshake.cause());
+            }
+        }
+    }
+
+    private void handshakeFailed(Throwable cause) {
+        if (!closing) {
+            closing = true;
+            if (!TlsFailures.isDisconnect(cause)) {
+                handler.handshakeFailed(TlsFailures.describe(cause, "the client"));
+            }
+        }
+    }
+
+    @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (handshaking) {
+            handshakeFailed(cause);
+            close();
+        } else if (cause instanceof IOException) {
             LOG.log(DEBUG, () -> "connection of " + describe() + " lost: " + cause);
             close();
         } else {

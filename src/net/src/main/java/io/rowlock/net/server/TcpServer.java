@@ -10,6 +10,8 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.VertxInternals;
+import io.rowlock.net.tls.ServerTls;
+import io.rowlock.net.tls.TlsAcceptor;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServerOptions;
 import java.net.InetSocketAddress;
@@ -38,6 +40,7 @@ public final class TcpServer {
     private final Vertx vertx;
     private final Settings settings;
     private final ConnectionResources shared;
+    private final @Nullable TlsAcceptor tls;
     private final Function<ServerConnection, RequestHandler> handlers;
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -71,6 +74,17 @@ public final class TcpServer {
             Settings settings,
             ConnectionResources shared,
             Function<ServerConnection, RequestHandler> handlers) {
+        this(vertx, settings, shared, null, handlers);
+    }
+
+    /** @param tls null for plaintext */
+    public TcpServer(
+            Vertx vertx,
+            Settings settings,
+            ConnectionResources shared,
+            @Nullable ServerTls tls,
+            Function<ServerConnection, RequestHandler> handlers) {
+        this.tls = tls == null ? null : new TlsAcceptor(tls, settings.eventLoops());
         this.vertx = vertx;
         this.settings = settings;
         this.shared = shared;
@@ -133,7 +147,10 @@ public final class TcpServer {
         ServerConnection connection = new ServerConnection(channel, shared, handlers);
         connections.add(connection);
         channel.closeFuture().addListener(any -> onClosed(connection));
-        channel.pipeline().addFirst("kafka", connection);
+        if (tls != null) {
+            tls.install(channel);
+        }
+        channel.pipeline().addLast("kafka", connection);
         if (stopping) {
             connection.drain();
         }

@@ -1,0 +1,78 @@
+package io.rowlock.broker.wire;
+
+import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.net.server.Exchange;
+import io.rowlock.net.server.RequestHandler;
+import io.rowlock.net.server.ServerConnection;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a connection's principal from its client certificate, and audits failed handshakes. As in Kafka, only an {@code
+ * SSL} listener does the former: with {@code SASL_SSL} the login decides. Confined to the connection's event loop.
+ */
+final class TlsAuthentication implements RequestHandler {
+    private final ServerConnection connection;
+    private final ClientConnection client;
+    private final ListenerKind kind;
+    private final AuditLog audit;
+    private boolean accepted;
+
+    TlsAuthentication(ServerConnection connection, ClientConnection client, ListenerKind kind, AuditLog audit) {
+        this.connection = connection;
+        this.client = client;
+        this.kind = kind;
+        this.audit = audit;
+    }
+
+    @Override
+    public void handshakeCompleted(SSLSession session) {
+        String name = certifiedName(session);
+        if (name == null || kind != ListenerKind.CLIENT || client.security().protocol() != SecurityProtocol.SSL) {
+            accepted = true;
+            return;
+        }
+        var principal = client.security().principalMapping().map(name);
+        if (principal.isPresent()) {
+            client.authenticated(principal.get());
+            accepted = true;
+        } else {
+            audit(name, "no rule in ssl.principal.mapping.rules maps the certificate to a user");
+            connection.close();
+        }
+    }
+
+    private static @Nullable String certifiedName(SSLSession session) {
+        try {
+            return session.getPeerPrincipal().getName();
+        } catch (SSLPeerUnverifiedException noCertificate) {
+            return null;
+        }
+    }
+
+    @Override
+    public void handshakeFailed(String reason) {
+        audit(null, reason);
+    }
+
+    private void audit(@Nullable String user, String reason) {
+        audit.loginFailed(client.listener(), connection.remoteAddress(), "TLS", user, reason);
+    }
+
+    @Override
+    public void handle(Exchange exchange) {
+        if (accepted) {
+            client.handle(exchange);
+        } else {
+            client.closeWithWarning(exchange, "its TLS handshake was not accepted");
+        }
+    }
+
+    @Override
+    public void closed() {
+        client.closed();
+    }
+}
