@@ -82,7 +82,8 @@ final class OffsetVersions {
             for (int type = 1; type <= 3; type++) {
                 Coordinator refused = coordinator(version, type, "group");
                 assertThat(refused.errorCode()).isEqualTo(refusal(version, type).code());
-                assertThat(refused.errorMessage()).startsWith("There are no ");
+                assertThat(refused.errorMessage())
+                        .startsWith(type == 3 ? "Unknown coordinator key type 3" : "There are no ");
                 assertThat(refused.nodeId()).isEqualTo(-1);
             }
         }
