@@ -66,8 +66,8 @@ public final class Broker {
     private static final long PEER_REQUEST_BYTES = 64 << 20;
     /** Each shard has at most 1 store call in flight. More shards would only make the batches smaller. */
     private static final int GROUP_SHARDS_MAX = 4;
-    /** Fetch sessions may use 1/4 of the heap. */
-    private static final long FETCH_SESSION_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    /** Fetch sessions may use a quarter of the heap. */
+    private static final int FETCH_SESSION_HEAP_DIVISOR = 4;
     /** Limits log lines about client errors, so that they cannot fill the log. */
     private static final int LOG_LINES_MAX = 20;
 
@@ -147,7 +147,7 @@ public final class Broker {
                         ports.clock(),
                         LOG_LINES_MAX,
                         LOG_LINES_PERIOD),
-                FETCH_SESSION_BYTES_MAX);
+                Runtime.getRuntime().maxMemory() / FETCH_SESSION_HEAP_DIVISOR);
     }
 
     /**

@@ -7,10 +7,9 @@ import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestMetrics;
+import io.rowlock.net.Buffers;
 import io.rowlock.net.MemoryBudget;
 import io.rowlock.ports.Clock;
-import java.lang.management.BufferPoolMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,18 +54,6 @@ final class ConnectionMetrics {
         };
     }
 
-    /**
-     * Netty allocates direct memory either through the JDK, which counts it, or on its own, and then counts it itself.
-     */
-    private static long usedDirectMemory() {
-        long past = Math.max(0, PlatformDependent.usedDirectMemory());
-        return past
-                + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                        .filter(pool -> pool.getName().equals("direct"))
-                        .mapToLong(BufferPoolMXBean::getMemoryUsed)
-                        .sum();
-    }
-
     /** @param memory the budget of client requests */
     void read(MetricSink sink, MemoryBudget memory) {
         requests.read(sink);
@@ -77,7 +64,7 @@ final class ConnectionMetrics {
                 kind.name().toLowerCase(Locale.ROOT)));
         sink.value(BrokerMetrics.REQUEST_MEMORY, memory.used());
         sink.value(BrokerMetrics.REQUEST_MEMORY_MAX, memory.limit());
-        sink.value(BrokerMetrics.DIRECT_MEMORY, usedDirectMemory());
+        sink.value(BrokerMetrics.DIRECT_MEMORY, Buffers.usedDirectMemory());
         sink.value(BrokerMetrics.DIRECT_MEMORY_MAX, PlatformDependent.maxDirectMemory());
     }
 }

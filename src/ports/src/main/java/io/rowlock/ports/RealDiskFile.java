@@ -14,8 +14,6 @@ import java.util.stream.Stream;
  */
 final class RealDiskFile implements DiskFile {
 
-    private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
-
     private final FileChannel channel;
     private final Path path;
     private final DiskErrors errors;
@@ -112,7 +110,7 @@ final class RealDiskFile implements DiskFile {
     /** On Linux, a transfer to {@code /dev/null} reads the pages from disk without copying them. */
     @Override
     public long readAhead(long position, long count) throws IOException {
-        if (!LINUX) {
+        if (!"Linux".equals(System.getProperty("os.name"))) {
             return DiskFile.super.readAhead(position, count);
         }
         FileChannel nowhere;

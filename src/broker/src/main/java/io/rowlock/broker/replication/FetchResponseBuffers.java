@@ -1,7 +1,5 @@
 package io.rowlock.broker.replication;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.message.FetchResponse;
@@ -9,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the record buffers that fetch responses hold. */
 final class FetchResponseBuffers {
-
-    static final ByteBuf NONE = Unpooled.EMPTY_BUFFER;
 
     private FetchResponseBuffers() {}
 

@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.WARNING;
 
+import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.FollowerLog;
 import io.rowlock.broker.partition.Partition;
@@ -374,7 +375,7 @@ final class ReplicaFetcher {
                     .followerLog()
                     .appendFromLeader(
                             followed.leaderEpoch,
-                            FetchResponseBuffers.NONE,
+                            Unpooled.EMPTY_BUFFER,
                             progress.highWatermark(),
                             progress.logStartOffset(),
                             host)

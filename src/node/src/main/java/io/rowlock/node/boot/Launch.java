@@ -8,7 +8,7 @@ import io.rowlock.ports.PermissionRepairingDisk;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
-import java.time.Instant;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +32,9 @@ record Launch(
     /** @param argumentNames the names of the settings on the command line */
     static Launch begin(List<String> argumentNames) throws Exception {
         SystemClock clock = new SystemClock();
-        long begunAtMillis = ProcessHandle.current()
-                .info()
-                .startInstant()
-                .map(Instant::toEpochMilli)
-                .orElseGet(clock::wallMillis);
+        // ProcessHandle's start time is up to 1 s early, because Linux reports its boot time in whole seconds.
+        long begunAtMillis =
+                clock.wallMillis() - ManagementFactory.getRuntimeMXBean().getUptime();
         DnsCache.shorten();
         NodeConfigReader.Result config = NodeConfigReader.read(argumentNames);
         NodeSettings settings = config.settings();

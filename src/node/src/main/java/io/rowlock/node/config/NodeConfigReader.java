@@ -4,6 +4,7 @@ import io.quarkus.runtime.configuration.ConfigUtils;
 import io.rowlock.ports.RealDisk;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
+import io.smallrye.config.PropertiesLocationConfigSourceFactory;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
@@ -27,8 +28,6 @@ public final class NodeConfigReader {
 
     private static final String URL = "quarkus.datasource.jdbc.url";
 
-    private static final RealDisk DISK = new RealDisk();
-
     /** The validated settings, and warnings to log. */
     public record Result(NodeSettings settings, List<String> warnings) {}
 
@@ -46,14 +45,18 @@ public final class NodeConfigReader {
      * @throws InvalidConfigException with one sentence about the first thing that is wrong
      */
     public static Result read(Collection<String> argumentNames) {
-        SettingsFiles files = new SettingsFiles(DISK);
-        Result result = read(
-                () -> ConfigUtils.emptyConfigBuilder().addDiscoveredSources(),
-                files,
-                Path.of(System.getProperty("user.dir")),
-                argumentNames);
+        SettingsFiles files = new SettingsFiles(new RealDisk());
+        Result result = read(NodeConfigReader::sources, files, Path.of(System.getProperty("user.dir")), argumentNames);
         FileOverlays.publish(files.overlays());
         return result;
+    }
+
+    /**
+     * Names the source for {@code quarkus.config.locations} instead of discovering it. Quarkus discovers sources during the build,
+     * and leaves their service files out of a native executable.
+     */
+    private static SmallRyeConfigBuilder sources() {
+        return ConfigUtils.emptyConfigBuilder().withSources(new PropertiesLocationConfigSourceFactory());
     }
 
     static Result read(
@@ -66,7 +69,7 @@ public final class NodeConfigReader {
             files.reread(original, sources);
             SmallRyeConfig config = withMappings(sources.get().withSources(files.overlays()));
             List<String> warnings = new ArrayList<>(files.warnings());
-            new UnreadFiles(DISK, workingDirectory, files.paths(), warnings::add)
+            new UnreadFiles(new RealDisk(), workingDirectory, files.paths(), warnings::add)
                     .check(config.getOptionalValues("quarkus.config.locations", String.class)
                             .orElse(List.of()));
             checkLogFile(config, workingDirectory);
@@ -84,7 +87,7 @@ public final class NodeConfigReader {
         } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
             Stream.of("config/application.properties", ".env")
                     .map(workingDirectory::resolve)
-                    .filter(DISK::exists)
+                    .filter(new RealDisk()::exists)
                     .forEach(files::read);
             String cause = e.getCause() == null ? "" : "; " + e.getCause();
             throw new InvalidConfigException("A settings file cannot be loaded ("
@@ -103,9 +106,10 @@ public final class NodeConfigReader {
         String value = text(config, key, "quarkus.log");
         try {
             Path file = workingDirectory.resolve(value);
-            if (!DISK.exists(file)) {
-                DISK.createDirectories(file.resolveSibling(""));
-                DISK.openOrCreate(file).close();
+            RealDisk disk = new RealDisk();
+            if (!disk.exists(file)) {
+                disk.createDirectories(file.resolveSibling(""));
+                disk.openOrCreate(file).close();
             }
         } catch (IOException | InvalidPathException e) {
             throw ValueParser.invalid(key, value, "the path of a file that this user can create");
@@ -144,7 +148,7 @@ public final class NodeConfigReader {
     }
 
     private static DataDirectory dataDirectory(SmallRyeConfig original, Path workingDirectory) {
-        return new DataDirectory(DISK, workingDirectory, text(original, DataDirectory.KEY, "data"));
+        return new DataDirectory(new RealDisk(), workingDirectory, text(original, DataDirectory.KEY, "data"));
     }
 
     private static Result read(
