@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.nativeimage;
+
+import org.jspecify.annotations.NullMarked;
