@@ -53,6 +53,7 @@ final class DynamicUses {
             "java.io.Object(In|Out)putStream.<init>",
             "java.util.ResourceBundle.getBundle",
             "java.lang.management.ManagementFactory.getPlatformMBeanServer",
+            "io.smallrye.config.SmallRyeConfigBuilder.addDiscovered(Sources|Customizers)",
             "javax.security.auth.login.LoginContext.<init>",
             "com.fasterxml.jackson.databind.Object\\w+.(readValue|writeValue|convertValue|treeToValue|valueToTree)\\w*",
             "io.vertx.core.json.JsonObject.map(To|From)"));

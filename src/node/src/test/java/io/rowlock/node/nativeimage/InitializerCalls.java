@@ -95,11 +95,23 @@ final class InitializerCalls {
             if (use.name().equals("<init>") && instantiated.add(use.owner())) {
                 virtualCalls.forEach((call, callers) -> dispatch(call, use.owner(), callers));
             }
-        } else if (!SAFE_LIBRARY_MEMBERS.matcher(use.toString()).matches()) {
+        } else if (!SAFE_LIBRARY_MEMBERS.matcher(use.toString()).matches() && !isEnumConstant(use)) {
             findings.add(path + use + " uses a library that is not in InitializerCalls.SAFE_LIBRARY_MEMBERS");
         }
         if (use.virtual() && virtualCalls.putIfAbsent(use, path) == null) {
             List.copyOf(instantiated).forEach(receiver -> dispatch(use, receiver, path));
+        }
+    }
+
+    /** Includes the calls that the compiler generates for a switch on an enum. */
+    private static boolean isEnumConstant(Use use) {
+        try {
+            return (use.descriptor().equals("L" + use.owner().replace('.', '/') + ";")
+                            || Set.of("values", "valueOf", "ordinal", "name").contains(use.name()))
+                    && Class.forName(use.owner(), false, Code.class.getClassLoader())
+                            .isEnum();
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("A static initializer uses " + use + ", which is not on the class path", e);
         }
     }
 

@@ -5,6 +5,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.broker.wire.RequestTrace;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpVersion;
 import jakarta.persistence.Id;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -72,6 +73,7 @@ final class Planted {
 
     static final class StateHarmless {
         static final Object HEAP_BUFFER = ByteBuffer.allocate(0);
+        static final Object LIBRARY_ENUM = HttpVersion.HTTP_2;
         static final Object LOG = System.getLogger("planted");
         static final ThreadLocal<ByteBuffer> PER_THREAD = ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(1));
 
