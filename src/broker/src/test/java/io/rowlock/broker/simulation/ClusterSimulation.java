@@ -29,13 +29,16 @@ final class ClusterSimulation {
     private final Faults faults;
 
     ClusterSimulation(long seed) {
-        Durability durability = List.of(Durability.values()).get(Math.floorMod(seed, 3));
+        this(seed, List.of(Durability.values()).get(Math.floorMod(seed, 3)), Faults.KINDS);
+    }
+
+    ClusterSimulation(long seed, Durability durability, List<Fault.Kind> kinds) {
         this.world = new SimWorld(seed, durability, Map.of("replica.lag.time.max.ms", "4000"));
         this.minInSync = 1 + world.random.nextInt(2);
         this.cluster = new SimCluster(world, NODES);
         this.clients = new ClientWorkload(cluster);
         this.checks = List.of(new ReplicaInvariants(cluster), clients);
-        this.faults = new Faults(cluster);
+        this.faults = new Faults(cluster, kinds);
     }
 
     /** Runs it; fails with what went wrong. */

@@ -6,7 +6,7 @@ import java.util.List;
 final class Faults {
 
     /** A new kind is one more line, and a method of a class for its subject. */
-    private static final List<Fault.Kind> KINDS = List.of(
+    static final List<Fault.Kind> KINDS = List.of(
             new Fault.Kind("kill", 900, 6, NodeFaults::kill),
             new Fault.Kind("power loss", 800, 6, NodeFaults::losePower),
             new Fault.Kind("power loss of all", 300, 20, NodeFaults::losePowerOfAll),
@@ -34,10 +34,10 @@ final class Faults {
     private final SimCluster cluster;
     private final List<FaultWindow> troubles;
 
-    Faults(SimCluster cluster) {
+    Faults(SimCluster cluster, List<Fault.Kind> kinds) {
         this.cluster = cluster;
         this.troubles =
-                KINDS.stream().map(kind -> new FaultWindow(cluster, kind)).toList();
+                kinds.stream().map(kind -> new FaultWindow(cluster, kind)).toList();
     }
 
     void begin() {

@@ -23,8 +23,8 @@ enum PlantedBug {
                     "for (int member : isr.maximalIsr())",
                     "for (int member : isr.committedIsr())")),
     REGISTRATION_RAISES_NO_EPOCH(
-            SeededCluster.class,
-            1311,
+            SeededPowerLosses.class,
+            1,
             new Change(
                     "cluster.rules.PartitionRules", "return p.withLeader(nodeId, p.inSyncReplicas());", "return p;")),
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
@@ -101,6 +101,9 @@ enum PlantedBug {
 
     /** The same simulation of a broker without the bug. */
     LongFunction<@Nullable String> control() {
+        if (simulation == SeededPowerLosses.class) {
+            return new SeededPowerLosses();
+        }
         return simulation == SeededReplicas.class ? new SeededReplicas() : new SeededCluster();
     }
 
