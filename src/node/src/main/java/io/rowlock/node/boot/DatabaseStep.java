@@ -6,6 +6,7 @@ import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.DatabaseCheck;
 import io.rowlock.node.database.DatabaseProblem;
 import io.rowlock.node.database.Pools;
+import io.rowlock.node.database.RecordingSocketFactory;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.sql.SQLException;
@@ -108,7 +109,8 @@ final class DatabaseStep implements Step {
                 if (!e.isTemporary() || startupWait.isExpired()) {
                     throw unusable(e);
                 }
-                startupWait.logProgress("Waiting for PostgreSQL: " + e.getMessage());
+                startupWait.logProgress("Waiting for PostgreSQL: "
+                        + RecordingSocketFactory.withLastFailure(String.valueOf(e.getMessage())));
             }
         } while (startupWait.pause(PAUSE));
         return false;

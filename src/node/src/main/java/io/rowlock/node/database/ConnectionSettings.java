@@ -59,6 +59,9 @@ final class ConnectionSettings {
         this.pool = pool;
         this.url = new JdbcUrl(own.url());
         this.properties = new HashMap<>(pool.driverDefaults());
+        if (RecordingSocketFactory.isVisibleToDriver()) {
+            properties.put("socketFactory", RecordingSocketFactory.class.getName());
+        }
         this.session = pool.sessionDefaults();
         this.userSql = own.sql().isBlank() ? shared.sql() : own.sql();
         boolean inherits = pool != Pool.METADATA;

@@ -3,6 +3,7 @@ package io.rowlock.node.database;
 import io.rowlock.node.config.DatabaseUrl;
 import java.io.FileNotFoundException;
 import java.net.SocketException;
+import java.net.URL;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
@@ -53,7 +54,7 @@ public final class DatabaseProblem extends Exception {
             causes.add(cause);
         }
         String state = Objects.requireNonNullElse(failure.getSQLState(), "");
-        String reason = describe(failure, causes.get(causes.size() - 1));
+        String reason = describe(failure);
         String advice = permanentAdvice(state, reason, causes);
         if (advice != null) {
             return new DatabaseProblem(reason, advice, false, failure);
@@ -123,7 +124,11 @@ public final class DatabaseProblem extends Exception {
     }
 
     /** The driver's own message is often just "The connection attempt failed", so this adds the root cause. */
-    private static String describe(SQLException failure, Throwable root) {
+    public static String describe(SQLException failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
         String line = firstLine(failure);
         String rootLine = firstLine(root);
         return (root.getMessage() == null || line.contains(rootLine) ? line : line + " (" + rootLine + ")") + ".";

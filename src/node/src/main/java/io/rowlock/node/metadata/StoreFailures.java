@@ -3,9 +3,11 @@ package io.rowlock.node.metadata;
 import io.quarkus.narayana.jta.QuarkusTransactionException;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
+import io.rowlock.node.database.DatabaseProblem;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies SQL failures as retriable outages or as bugs. */
@@ -18,6 +20,8 @@ final class StoreFailures {
      * The driver's state for an unexpected error. It occurs when the pool's timeout interrupts a connection attempt.
      */
     private static final String INTERRUPTED = "99999";
+
+    private static final String CANNOT_CONNECT = "08001";
 
     /** A former primary is now a read-only standby, or an operator has revoked a privilege. */
     private static final Set<String> UNAVAILABLE_STATES = Set.of("25006", "42501", INTERRUPTED);
@@ -66,14 +70,14 @@ final class StoreFailures {
         return cause != null && "55P03".equals(cause.getSQLState());
     }
 
-    static RuntimeException translate(Throwable failure) {
+    /** @param connectDetails adds the details of the latest connection attempt to the message of a failure to connect */
+    static RuntimeException translate(Throwable failure, UnaryOperator<String> connectDetails) {
         SQLException cause = sqlCause(failure);
         if (cause != null && cause.getSQLState() != null && TIMED_OUT.contains(cause.getSQLState())) {
             return new StatementTimedOutException("PostgreSQL timed out: " + cause.getMessage(), failure);
         }
         if (cause != null && (isUnavailable(cause.getSQLState()) || isRolledBack(failure))) {
-            String reason =
-                    INTERRUPTED.equals(cause.getSQLState()) ? "the connection attempt timed out" : cause.getMessage();
+            String reason = describe(cause, connectDetails);
             return new MetadataUnavailableException("PostgreSQL is unavailable: " + reason, failure);
         }
         if (cause != null && NO_SCHEMA.contains(cause.getSQLState())) {
@@ -95,6 +99,17 @@ final class StoreFailures {
         return state == null
                 || UNAVAILABLE_STATES.contains(state)
                 || (state.length() == 5 && UNAVAILABLE_CLASSES.contains(state.substring(0, 2)));
+    }
+
+    private static String describe(SQLException failure, UnaryOperator<String> connectDetails) {
+        String state = failure.getSQLState();
+        if (INTERRUPTED.equals(state)) {
+            return connectDetails.apply("the connection attempt timed out");
+        }
+        if (state == null || state.equals(CANNOT_CONNECT)) {
+            return connectDetails.apply(DatabaseProblem.describe(failure));
+        }
+        return state.startsWith("08") ? DatabaseProblem.describe(failure) : String.valueOf(failure.getMessage());
     }
 
     private static @Nullable SQLException sqlCause(@Nullable Throwable failure) {

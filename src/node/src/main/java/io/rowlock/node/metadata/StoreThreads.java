@@ -3,6 +3,7 @@ package io.rowlock.node.metadata;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.node.database.RecordingSocketFactory;
 import io.rowlock.node.metrics.NodeMetrics;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
@@ -69,7 +70,8 @@ public final class StoreThreads implements AutoCloseable {
                 } catch (Throwable failure) {
                     times.add(clock.monotonicNanos() - begun);
                     failures.increment();
-                    result.completeExceptionally(StoreFailures.translate(failure));
+                    result.completeExceptionally(
+                            StoreFailures.translate(failure, RecordingSocketFactory::withLastFailure));
                 }
             });
         } catch (RejectedExecutionException e) {

@@ -1,14 +1,20 @@
 package io.rowlock.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.node.database.RecordingSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +25,7 @@ class StoreFailuresTest {
     @ParameterizedTest
     @ValueSource(strings = {"25006", "28P01", "28000", "42501"})
     void aServerThatRejectsTheNodeIsAnOutageAndNoDefect(String state) {
-        assertThat(StoreFailures.translate(new SQLException("rejected", state)))
+        assertThat(translate(new SQLException("rejected", state)))
                 .isInstanceOf(MetadataUnavailableException.class)
                 .hasMessageContaining("rejected");
     }
@@ -27,7 +33,7 @@ class StoreFailuresTest {
     @Test
     void aDatabaseThatWasReplacedByAnEmptyOneIsAnOutageWithCures() {
         for (String state : new String[] {"42P01", "3F000", "3D000"}) {
-            assertThat(StoreFailures.translate(new SQLException("does not exist", state)))
+            assertThat(translate(new SQLException("does not exist", state)))
                     .isInstanceOf(MetadataUnavailableException.class)
                     .hasMessageContainingAll("lost Rowlock's tables", state, "backup", "rebuild");
         }
@@ -49,10 +55,39 @@ class StoreFailuresTest {
             connecting.start();
             silent.accept().getInputStream().read();
             connecting.interrupt();
-            assertThat(StoreFailures.translate(refused.join()))
+            assertThat(translate(refused.join()))
                     .isInstanceOf(MetadataUnavailableException.class)
                     .hasMessage("PostgreSQL is unavailable: the connection attempt timed out");
             connecting.join();
         }
+    }
+
+    @Test
+    void aFailureToConnectNamesTheHostTheAddressAndTheCause() throws IOException {
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            String server = "localhost:" + notListening.getLocalPort();
+            String url =
+                    "jdbc:postgresql://" + server + "/none?socketFactory=" + RecordingSocketFactory.class.getName();
+
+            SQLException refused =
+                    catchThrowableOfType(SQLException.class, () -> DriverManager.getConnection(url, "a", "b"));
+            SQLException poolTimeout = new SQLException("Acquisition timeout");
+
+            for (SQLException failure : List.of(refused, poolTimeout)) {
+                assertThat(StoreFailures.translate(failure, RecordingSocketFactory::withLastFailure))
+                        .hasMessageContaining(server + " (address 127.0.0.1) failed: Connection refused");
+            }
+        }
+    }
+
+    @Test
+    void aBrokenConnectionNamesItsCause() {
+        assertThat(translate(new SQLException("An I/O error occurred.", "08006", new IOException("Read timed out"))))
+                .hasMessage("PostgreSQL is unavailable: An I/O error occurred (Read timed out).");
+    }
+
+    private static RuntimeException translate(SQLException failure) {
+        return StoreFailures.translate(failure, UnaryOperator.identity());
     }
 }
