@@ -283,6 +283,12 @@ public final class Broker {
         return tasks == null ? CompletableFuture.completedFuture(null) : tasks.controlledShutdown(limit);
     }
 
+    /** Completes when no partition needs this node for its minimum ISR, or after the configured time. Never fails. */
+    CompletionStage<Void> awaitMinIsr() {
+        ElectionTasks tasks = electionTasks;
+        return tasks == null ? CompletableFuture.completedFuture(null) : tasks.awaitMinIsr();
+    }
+
     private void settingsChanged(BrokerSettings before, BrokerSettings now) {
         partitionServices.settingsChanged(before, now);
     }

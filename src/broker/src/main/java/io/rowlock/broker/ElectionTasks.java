@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.election.PreferredLeaderElections;
 import io.rowlock.broker.cluster.election.UncleanElections;
 import io.rowlock.broker.cluster.membership.ControlledShutdown;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.membership.MinIsrWait;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.config.BrokerSettings;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class ElectionTasks {
     private final UncleanElections uncleanElections;
     private final LeaderlessReporter leaderless;
     private final MetadataCache metadata;
+    private final MinIsrWait minIsrWait;
     private final ControlledShutdown shutdown;
 
     /** @param served completes when this node has applied the given metadata version to its partitions */
@@ -52,6 +54,7 @@ final class ElectionTasks {
                 new UncleanElections(membership, store, metadata::image, settings, ports.clock(), ports.scheduler());
         leaderless = new LeaderlessReporter(ports.scheduler());
         this.metadata = metadata;
+        minIsrWait = new MinIsrWait(membership, store, metadata::image, settings, ports.scheduler());
         shutdown = new ControlledShutdown(membership, store, metadata::image, served, ports.scheduler());
     }
 
@@ -95,6 +98,11 @@ final class ElectionTasks {
         preferredLeaders.close();
         uncleanElections.close();
         return shutdown.begin(limit);
+    }
+
+    /** See {@link MinIsrWait#begin}. The elections continue meanwhile. */
+    CompletionStage<Void> awaitMinIsr() {
+        return minIsrWait.begin();
     }
 
     /** Stops all tasks immediately. */

@@ -167,7 +167,7 @@ public final class RunningBroker {
         try {
             started.serve(config, ports, peers, clients);
         } catch (Exception e) {
-            started.stop();
+            started.shutDown();
             throw e;
         }
         return started;
@@ -266,6 +266,11 @@ public final class RunningBroker {
      * durable.
      */
     public void stop() throws Exception {
+        await(broker.awaitMinIsr());
+        shutDown();
+    }
+
+    private void shutDown() throws Exception {
         watch.stop();
         IsolationMonitor watching = isolationMonitor;
         if (watching != null) {

@@ -225,7 +225,7 @@ public final class BrokerInProcess implements AutoCloseable {
      *
      * @param first the start of a range below the ports of outgoing connections
      */
-    private static Socket reservePort(SystemRandom random, int first) throws IOException {
+    static Socket reservePort(SystemRandom random, int first) throws IOException {
         while (true) {
             Socket reservation = new Socket();
             try {

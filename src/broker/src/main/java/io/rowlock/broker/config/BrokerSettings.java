@@ -338,6 +338,11 @@ public final class BrokerSettings {
         return leaderRebalance;
     }
 
+    /** How long a controlled shutdown waits while it would leave a partition below its minimum ISR. */
+    public Duration shutdownMinIsrWait() {
+        return durationOf(LeadershipConfigs.CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS);
+    }
+
     public ReplicationValues replication() {
         return replication;
     }

@@ -7,7 +7,7 @@ import static io.rowlock.broker.config.ValueRule.atLeast;
 
 import java.util.List;
 
-/** The broker settings for preferred leader elections. */
+/** The broker settings for preferred leader elections and controlled shutdown. */
 final class LeadershipConfigs {
 
     static final Setting AUTO_LEADER_REBALANCE_ENABLE = Setting.named("auto.leader.rebalance.enable", BOOLEAN, "true")
@@ -22,7 +22,15 @@ final class LeadershipConfigs {
             .documented(
                     "The interval between checks for partitions that their preferred leader does not lead, in seconds.");
 
-    static final List<Setting> ALL = List.of(AUTO_LEADER_REBALANCE_ENABLE, LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS);
+    /** Rowlock's own. */
+    static final Setting CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS = Setting.named(
+                    "controlled.shutdown.min.isr.wait.ms", LONG, "0")
+            .validatedBy(atLeast(0))
+            .documented(
+                    "How long a controlled shutdown waits while it would leave a partition below min.insync.replicas, in milliseconds. The node keeps serving meanwhile. 0 does not wait.");
+
+    static final List<Setting> ALL = List.of(
+            CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS, AUTO_LEADER_REBALANCE_ENABLE, LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS);
 
     private LeadershipConfigs() {}
 }

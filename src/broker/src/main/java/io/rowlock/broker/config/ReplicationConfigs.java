@@ -40,8 +40,8 @@ final class ReplicationConfigs {
     static final Setting SOCKET_TIMEOUT_MS = Setting.named("replica.socket.timeout.ms", INT, "30000")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented("How long a follower waits for a connection or a response before"
-                    + " it reconnects to the leader, in milliseconds.");
+            .documented(
+                    "How long a follower waits for a response from a leader before it reconnects, in milliseconds.");
 
     static final Setting LAG_TIME_MAX_MS = Setting.named("replica.lag.time.max.ms", LONG, "30000")
             .validatedBy(atLeast(1))

@@ -86,9 +86,7 @@ final class LeaderRole implements Role {
      * applies.
      */
     static int minIsr(PartitionInfo info, int minInSyncReplicas) {
-        int fewest =
-                Math.min(info.originalReplicas().size(), info.targetReplicas().size());
-        return Math.min(minInSyncReplicas, fewest);
+        return Math.min(minInSyncReplicas, info.replicationFactor());
     }
 
     int epoch() {

@@ -209,6 +209,12 @@ public final class TestCluster {
         }
 
         @Override
+        public CompletionStage<List<PartitionId>> tryControlledShutdown(
+                int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
+            return through(() -> leadership.tryControlledShutdown(nodeId, brokerEpoch, minIsr));
+        }
+
+        @Override
         public CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch) {
             return through(() -> leadership.recoveryAssignment(nodeId, brokerEpoch));
         }

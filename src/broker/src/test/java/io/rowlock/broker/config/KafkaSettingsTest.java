@@ -67,7 +67,10 @@ class KafkaSettingsTest {
                 .isSubsetOf(lines("kafka-topic-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());
-        assertThat(BrokerConfigs.all().stream().map(Setting::name).filter(name -> !name.equals("record.validation")))
+        assertThat(BrokerConfigs.all().stream()
+                        .map(Setting::name)
+                        .filter(name -> !List.of("record.validation", "controlled.shutdown.min.isr.wait.ms")
+                                .contains(name)))
                 .isSubsetOf(lines("kafka-broker-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());

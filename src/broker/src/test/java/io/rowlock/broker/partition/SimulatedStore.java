@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -146,6 +147,12 @@ public final class SimulatedStore {
 
             @Override
             public CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<List<PartitionId>> tryControlledShutdown(
+                    int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
                 throw new UnsupportedOperationException();
             }
 

@@ -189,6 +189,12 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     }
 
     @Override
+    public CompletionStage<List<PartitionId>> tryControlledShutdown(
+            int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
+        return ask(to -> to.tryControlledShutdown(nodeId, brokerEpoch, minIsr));
+    }
+
+    @Override
     public CompletionStage<Boolean> reportReplicas(
             int nodeId, long brokerEpoch, Map<PartitionId, ReplicaCondition> conditions) {
         return ask(to -> to.reportReplicas(nodeId, brokerEpoch, conditions));

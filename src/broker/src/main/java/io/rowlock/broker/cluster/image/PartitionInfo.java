@@ -77,6 +77,11 @@ public record PartitionInfo(
         return without(replicas, addingReplicas);
     }
 
+    /** The number of replicas. During a reassignment, the smaller of the numbers before and after it. */
+    public int replicationFactor() {
+        return replicas.size() - Math.max(addingReplicas.size(), removingReplicas.size());
+    }
+
     private static List<Integer> without(List<Integer> all, List<Integer> some) {
         if (some.isEmpty()) {
             return all;

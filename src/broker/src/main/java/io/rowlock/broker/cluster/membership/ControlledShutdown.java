@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.membership;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.LeadershipStore;
@@ -53,7 +54,8 @@ public final class ControlledShutdown {
         if (!hasOtherActiveNodes()) {
             return CompletableFuture.completedFuture(null);
         }
-        boolean leads = leadsAnyPartition();
+        // The image may already show the handover that MinIsrWait has begun.
+        boolean leads = leadsAnyPartition() || isStopping();
         CompletableFuture<Void> done = new CompletableFuture<>();
         Scheduler.Timer timeout = scheduler.schedule(limit, () -> {
             if (done.complete(null)) {
@@ -96,6 +98,11 @@ public final class ControlledShutdown {
             }
         }
         return false;
+    }
+
+    private boolean isStopping() {
+        NodeInfo self = image.get().node(membership.nodeId());
+        return self != null && self.state() == NodeState.STOPPING;
     }
 
     private boolean leadsAnyPartition() {

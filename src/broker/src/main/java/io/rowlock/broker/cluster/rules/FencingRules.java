@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.rules.MetadataChange.FencingRecorded;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeStopping;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodesLeft;
@@ -9,8 +10,10 @@ import io.rowlock.broker.cluster.rules.MetadataChange.RefusalReported;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.IntPredicate;
 
 /** Ends registrations, by fencing or by controlled shutdown, and moves the leaderships of those nodes. */
@@ -108,6 +111,33 @@ final class FencingRules {
                     (id, row) -> row.with(PartitionRules.onControlledShutdown(row.info(), nodeId, nodes::isLive)));
         }
         return tx.version();
+    }
+
+    /** See {@link LeadershipStore#tryControlledShutdown}. */
+    static List<PartitionId> tryShutdown(
+            MetadataTransaction tx, int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
+        List<PartitionId> needing = partitionsNeeding(tx, nodeId, brokerEpoch, minIsr);
+        if (needing.isEmpty()) {
+            beginShutdown(tx, nodeId, brokerEpoch);
+        }
+        return needing;
+    }
+
+    /** The partitions that would be below their minimum ISR without the node. */
+    static List<PartitionId> partitionsNeeding(
+            MetadataTransaction tx, int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
+        Nodes nodes = tx.read().nodes();
+        if (!nodes.isServing(nodeId, brokerEpoch) || !nodes.isActive(nodeId)) {
+            return List.of();
+        }
+        return tx.read().partitionsOn(Set.of(nodeId)).entrySet().stream()
+                .filter(row -> PartitionRules.needsForMinIsr(
+                        row.getValue().info(),
+                        nodeId,
+                        minIsr.getOrDefault(row.getKey().topicId(), 1),
+                        nodes::isLive))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** See {@link MetadataStore#releaseLease}. */

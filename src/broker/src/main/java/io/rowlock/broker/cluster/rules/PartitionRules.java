@@ -174,6 +174,17 @@ final class PartitionRules {
         return p.leader() == nodeId ? p.withLeader(firstInIsr(p.withIsr(others), live), others) : p.withIsr(others);
     }
 
+    /** Whether the partition would be below {@code minIsr} without the node, until another replica joins the ISR. */
+    static boolean needsForMinIsr(PartitionInfo p, int nodeId, int minIsr, IntPredicate live) {
+        return p.leader() != PartitionInfo.NO_LEADER
+                && p.inSyncReplicas().contains(nodeId)
+                && p.replicationFactor() > minIsr
+                && p.inSyncReplicas().stream()
+                                .filter(id -> id != nodeId && live.test(id))
+                                .count()
+                        < minIsr;
+    }
+
     /** The first ISR member in replica order that is {@code wanted}. */
     static int firstInIsr(PartitionInfo p, IntPredicate wanted) {
         return p.replicas().stream()

@@ -100,6 +100,16 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
+    public CompletionStage<List<PartitionId>> tryControlledShutdown(
+            int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
+        // A waiting node polls this, so it takes the lock only if it is likely to pass.
+        return transact(Mode.UNLOCKED, tx -> FencingRules.partitionsNeeding(tx, nodeId, brokerEpoch, minIsr))
+                .thenCompose(needing -> needing.isEmpty()
+                        ? transact(Mode.ELECTION, tx -> FencingRules.tryShutdown(tx, nodeId, brokerEpoch, minIsr))
+                        : CompletableFuture.completedFuture(needing));
+    }
+
+    @Override
     public CompletionStage<Void> releaseLease(int nodeId, long brokerEpoch) {
         return run(Mode.ELECTION, tx -> FencingRules.completeShutdown(tx, nodeId, brokerEpoch));
     }

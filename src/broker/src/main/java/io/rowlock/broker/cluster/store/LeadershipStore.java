@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -83,6 +84,16 @@ public interface LeadershipStore extends RecoveryStore {
      * @return the metadata version that contains the change
      */
     CompletionStage<Long> beginControlledShutdown(int nodeId, long brokerEpoch);
+
+    /**
+     * Like {@link #beginControlledShutdown}, unless that would leave a partition with fewer live ISR members than its
+     * minimum. The check and the change are one transaction, so two nodes cannot each count on the other. A partition
+     * with no more replicas than its minimum does not count.
+     *
+     * @param minIsr {@code min.insync.replicas} by topic id; 1 for other topics
+     * @return the partitions that need the node. Nothing has changed unless the list is empty
+     */
+    CompletionStage<List<PartitionId>> tryControlledShutdown(int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr);
 
     /**
      * Reports whether the node can serve its replicas. A replica is offline from a disk or log failure until the node

@@ -178,6 +178,12 @@ class FailureDetectorTest {
         }
 
         @Override
+        public CompletionStage<List<PartitionId>> tryControlledShutdown(
+                int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr) {
+            return leadership.tryControlledShutdown(nodeId, brokerEpoch, minIsr);
+        }
+
+        @Override
         public CompletionStage<Map<PartitionId, ElectionOutcome>> elect(
                 ElectionType type, Set<PartitionId> partitions) {
             return leadership.elect(type, partitions);

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -384,5 +386,52 @@ public abstract class LeadershipContract {
         assertIs(now(alone), NONE, 1, 1);
         join(1);
         assertIs(now(alone), 1, 2, 1);
+    }
+
+    private List<PartitionId> tryShutdown(int node, UUID topic, int minIsr) {
+        return Wait.result(leadership().tryControlledShutdown(node, epoch(node), Map.of(topic, minIsr)));
+    }
+
+    @Test
+    void aShutdownThatWouldBreakTheMinimumIsrChangesNothing() {
+        join(1, 2, 3);
+        UUID topic = create(List.of(List.of(1, 2, 3), List.of(1, 2), List.of(2)));
+        assertThat(tryShutdown(1, topic, 2)).isEmpty();
+        assertThat(state(1)).isEqualTo(NodeState.STOPPING);
+        assertIs(now(pid(topic, 0)), 2, 1, 2, 3);
+        long version = image().version();
+
+        assertThat(tryShutdown(2, topic, 2)).containsExactly(pid(topic, 0));
+        assertThat(tryShutdown(1, topic, 2))
+                .as("a repeat after a lost response")
+                .isEmpty();
+        assertThat(image().version()).isEqualTo(version);
+
+        join(1);
+        assertThat(tryShutdown(2, topic, 2)).as("node 1 has not caught up").containsExactly(pid(topic, 0));
+        alter(2, change(pid(topic, 0), 2, 3, 1));
+        assertThat(tryShutdown(2, topic, 2)).isEmpty();
+        assertThat(state(2)).isEqualTo(NodeState.STOPPING);
+    }
+
+    @Test
+    void anIsrMemberWithAnExpiredLeaseDoesNotCountForAShutdown() {
+        join(1, 2);
+        PartitionId id = create(1, 2);
+        elapse(TTL);
+        renew(1);
+        assertThat(tryShutdown(1, id.topicId(), 1)).containsExactly(id);
+    }
+
+    @Test
+    void onlyOneOfSeveralConcurrentShutdownsPassesTheMinimumIsrCheck() {
+        join(1, 2, 3);
+        PartitionId id = create(1, 2, 3);
+        List<CompletionStage<List<PartitionId>>> attempts = Stream.of(1, 2, 3)
+                .map(node -> leadership().tryControlledShutdown(node, epoch(node), Map.of(id.topicId(), 2)))
+                .toList();
+
+        assertThat(attempts.stream().map(Wait::result)).containsExactlyInAnyOrder(List.of(), List.of(id), List.of(id));
+        assertThat(now(id).inSyncReplicas()).hasSize(2);
     }
 }
