@@ -30,7 +30,10 @@ enum PlantedBug {
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
             SeededCluster.class,
             2,
-            new Change("cluster.rules.RegistrationRules", "!node.mayLackRecordsOf(partition.topicId())", "true")),
+            new Change(
+                    "cluster.rules.RegistrationRules",
+                    "!node.directory().mayLackRecordsOf(partition.topicId())",
+                    "true")),
     TRUNCATION_TO_THE_HIGH_WATERMARK(
             SeededReplicas.class,
             229,
