@@ -24,6 +24,7 @@ import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -200,7 +201,7 @@ class RollingRestartTest {
         assertThat(restarted.broker.health().laggingReplicas()).contains("of the nodes [1, 2, 4] have connected");
 
         try (Socket fromFourthNode = new Socket()) {
-            fromFourthNode.connect(new InetSocketAddress(HOST, restarted.peerPort));
+            fromFourthNode.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), restarted.peerPort));
             Wait.until("it is ready", () -> restarted.broker.health().laggingReplicas() == null);
         }
         assertThat(partition("healthy").inSyncReplicas()).contains(3);

@@ -65,7 +65,7 @@ class StoreFailuresTest {
     @Test
     void aFailureToConnectNamesTheHostTheAddressAndTheCause() throws IOException {
         try (Socket notListening = new Socket()) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String server = "localhost:" + notListening.getLocalPort();
             String url =
                     "jdbc:postgresql://" + server + "/none?socketFactory=" + RecordingSocketFactory.class.getName();
