@@ -29,6 +29,8 @@ import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.ReplicaFetcherManager;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.sasl.Authenticator;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
@@ -81,9 +83,20 @@ public final class Broker {
      * @param diskReserveBytes the disk space that records must leave free
      * @param settings Kafka's static broker settings
      * @param eventLoops the number of event loops that share a listener's connections
+     * @param users created, if missing, before the client listeners open
      */
     public record Config(
-            int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops) {
+            int nodeId,
+            Durability durability,
+            long diskReserveBytes,
+            BrokerSettings settings,
+            int eventLoops,
+            List<InitialUser> users) {
+
+        public Config(
+                int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops) {
+            this(nodeId, durability, diskReserveBytes, settings, eventLoops, List.of());
+        }
 
         /** The size of the pool that opens, closes and deletes logs. */
         int diskThreads() {
@@ -123,6 +136,7 @@ public final class Broker {
     private final long fetchSessionBytesMax;
     private final ConnectionMetrics metrics;
     private final NodeDescription description;
+    private final Authenticator authenticator;
     private volatile @Nullable ElectionTasks electionTasks;
     private volatile @Nullable ReplicaFetcherManager replication;
 
@@ -176,6 +190,7 @@ public final class Broker {
         BrokerSettings settings = config.settings();
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
         this.partitionServices = new PartitionServices(config, ports, stores, lease, threads, directory, liveSettings);
+        this.authenticator = new Authenticator(settings.sasl(), metadata::image, ports.clock(), threads.logins());
         this.description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
         this.groups = new GroupCoordinator(
@@ -373,6 +388,7 @@ public final class Broker {
                         address.name(),
                         ListenerKind.CLIENT,
                         address.security(),
+                        authenticator,
                         settings,
                         connections,
                         apis(),
@@ -392,6 +408,7 @@ public final class Broker {
                         address.name(),
                         ListenerKind.PEER,
                         address.security(),
+                        authenticator,
                         settings,
                         peerConnections,
                         apis(),
@@ -412,6 +429,7 @@ public final class Broker {
         metrics.read(sink, connections.budget());
         partitionServices.read(sink);
         groups.read(sink);
+        authenticator.read(sink);
         ElectionTasks tasks = electionTasks;
         sink.value(BrokerMetrics.BROKERS_FENCED, tasks == null ? 0 : tasks.fencedNodeCount());
     }
@@ -434,7 +452,7 @@ public final class Broker {
                         this::awaitServed,
                         fetchSessions,
                         replicaSessions)
-                .table(metadata.image().clusterId(), description);
+                .table(metadata.image().clusterId(), description, authenticator);
     }
 
     /**

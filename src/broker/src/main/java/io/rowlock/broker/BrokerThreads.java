@@ -16,6 +16,8 @@ import java.util.concurrent.Executor;
  * @param validators decompresses, validates and recompresses produced batches; sized for CPU-bound work
  * @param diskMonitor checks the free disk space; dedicated, so that no other task delays the check
  * @param cleaners compacts logs; its size follows the dynamic setting {@code log.cleaner.threads}
+ * @param logins derives keys and verifies tokens; small, so that a flood of logins leaves CPU time for authenticated clients
+ * @param jwksFetches waits for the identity provider
  */
 public record BrokerThreads(
         List<OwnerExecutor> owners,
@@ -25,13 +27,16 @@ public record BrokerThreads(
         Executor readers,
         Executor validators,
         Executor diskMonitor,
-        Executor cleaners) {
+        Executor cleaners,
+        Executor logins,
+        Executor jwksFetches) {
 
     public BrokerThreads {
         owners = List.copyOf(owners);
     }
 
     BrokerThreads withReaders(Executor others) {
-        return new BrokerThreads(owners, shortTimers, syncs, disk, others, validators, diskMonitor, cleaners);
+        return new BrokerThreads(
+                owners, shortTimers, syncs, disk, others, validators, diskMonitor, cleaners, logins, jwksFetches);
     }
 }

@@ -7,6 +7,7 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
@@ -191,6 +192,10 @@ public final class RunningBroker {
         }
         await(broker.awaitServed(member.registered().version()));
         awaitGroups(broker.startGroups(member::brokerEpoch, member::isSteady));
+        for (InitialUser user : config.users()) {
+            await(user.createIfMissing(dependencies.stores().metadata())
+                    .thenCompose(dependencies.metadata()::awaitVersion));
+        }
         watch.start();
         List<KafkaListener> toClients = new ArrayList<>();
         for (Address client : clients) {
@@ -245,7 +250,9 @@ public final class RunningBroker {
                 pool("rowlock-reader", Math.max(4, processors)),
                 pool("rowlock-opener", processors),
                 pool("rowlock-watcher", 1),
-                cleaners);
+                cleaners,
+                pool("rowlock-login", Math.max(1, processors / 4)),
+                pool("rowlock-jwks", 1));
     }
 
     private WorkerPool pool(String name, int size) {

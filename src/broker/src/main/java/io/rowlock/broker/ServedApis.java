@@ -46,6 +46,7 @@ import io.rowlock.broker.api.replicas.DescribeLogDirsHandler;
 import io.rowlock.broker.api.replicas.DescribeProducersHandler;
 import io.rowlock.broker.api.replicas.ElectLeadersHandler;
 import io.rowlock.broker.api.replicas.ListPartitionReassignmentsHandler;
+import io.rowlock.broker.api.sasl.SaslApis;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
@@ -62,6 +63,7 @@ import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
 import io.rowlock.broker.replication.ReplicationThrottle;
+import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ApiKey;
@@ -125,7 +127,7 @@ final class ServedApis {
     }
 
     /** Builds the table. Call it once. */
-    ApiTable table(String clusterId, NodeDescription node) {
+    ApiTable table(String clusterId, NodeDescription node, Authenticator authenticator) {
         serveRecords();
         serveCluster();
         serveTopics();
@@ -133,6 +135,7 @@ final class ServedApis {
         serveGroups();
         serveReplicas();
         serveFollowers();
+        SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
         return apis.build(clusterId, config.nodeId(), image);
     }
 

@@ -190,7 +190,17 @@ public final class BrokerInProcess implements AutoCloseable {
         broker = new Broker(
                 new Broker.Config(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2),
                 new Broker.Ports(clock, timers, random, logLevels),
-                new BrokerThreads(List.copyOf(owners), timers, syncs, workers, workers, workers, workers, workers),
+                new BrokerThreads(
+                        List.copyOf(owners),
+                        timers,
+                        syncs,
+                        workers,
+                        workers,
+                        workers,
+                        workers,
+                        workers,
+                        workers,
+                        workers),
                 directory,
                 new Broker.Stores(store, groupStore, store),
                 metadata,

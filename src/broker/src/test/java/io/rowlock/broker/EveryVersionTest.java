@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.sasl.SaslBroker;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -122,8 +123,9 @@ class EveryVersionTest {
             ApiKey.DELETE_RECORDS);
 
     /** With what sibling classes ask. */
-    private static final Set<ApiKey> ADVERTISED =
-            Stream.of(SERVED, AdminVersionsTest.SERVED).flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
+    private static final Set<ApiKey> ADVERTISED = Stream.of(SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS)
+            .flatMap(Set::stream)
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final String TOPIC = "orders";
     private static final String UNKNOWN = "nobody-made-this";

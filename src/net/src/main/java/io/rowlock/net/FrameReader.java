@@ -21,18 +21,25 @@ public final class FrameReader {
 
     private final ByteBufAllocator allocator;
     private final MemoryBudget budget;
-    private final int frameBytesMax;
+    private final int configuredFrameBytesMax;
     private final int receiveBytes;
     private final ReceiveBufferSizer size;
     private @Nullable ReceiveBuffer current;
     private long heldBytes;
+    private int frameBytesMax;
 
     FrameReader(ByteBufAllocator allocator, MemoryBudget budget, ConnectionLimits limits) {
         this.allocator = allocator;
         this.budget = budget;
-        this.frameBytesMax = limits.frameBytesMax();
+        this.configuredFrameBytesMax = limits.frameBytesMax();
+        this.frameBytesMax = configuredFrameBytesMax;
         this.receiveBytes = limits.receiveBytes();
         this.size = new ReceiveBufferSizer(receiveBytes);
+    }
+
+    /** Limits the following frames to {@code bytes}, or to the configured limit if that is lower. */
+    public void limitFrames(int bytes) {
+        frameBytesMax = Math.min(bytes, configuredFrameBytesMax);
     }
 
     /** Returns the size of the buffers that lent frames keep alive, besides the current buffer. */
@@ -137,6 +144,7 @@ public final class FrameReader {
         int length = bytes.getInt(start);
         if (length < 0 || length > frameBytesMax) {
             throw new FrameException("a frame of " + length + " bytes; at most " + frameBytesMax + " are accepted"
+                    + (frameBytesMax < configuredFrameBytesMax ? " before authentication" : "")
                     + ProtocolHint.hint(length));
         }
         if (bytes.readableBytes() - LENGTH_BYTES < length) {

@@ -287,6 +287,7 @@ public final class BrokerConfigs {
         List<Setting> all = new ArrayList<>(OWN);
         all.addAll(LeadershipConfigs.ALL);
         all.addAll(ReplicationConfigs.ALL);
+        all.addAll(SaslConfigs.ALL);
         for (Setting topicSetting : TopicConfigs.all()) {
             List<BrokerName> names = topicSetting.brokerNames();
             for (BrokerName name : names) {

@@ -347,6 +347,10 @@ public final class BrokerSettings {
         return replication;
     }
 
+    public SaslSettings sasl() {
+        return SaslConfigs.read(this::valueOrNull);
+    }
+
     public ThrottleValues throttle() {
         return throttle;
     }

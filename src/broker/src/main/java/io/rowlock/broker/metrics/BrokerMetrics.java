@@ -35,6 +35,11 @@ public final class BrokerMetrics {
             "rowlock_cold_read_seconds", "Time that requests waited for disk reads of records and indexes");
     public static final Metric CONNECTIONS =
             Metric.gauge("rowlock_connections", "Open connections from clients or from other nodes", "listener");
+    public static final Metric LOGINS = Metric.counter(
+            "rowlock_logins_total",
+            "SASL logins, including re-authentications, by result: success or failure",
+            "mechanism",
+            "result");
     public static final Metric REQUEST_MEMORY =
             Metric.gauge("rowlock_request_memory_bytes", "Memory used by client requests in flight");
     public static final Metric REQUEST_MEMORY_MAX = Metric.gauge(
@@ -129,6 +134,7 @@ public final class BrokerMetrics {
                 PRODUCE_TIMES,
                 COLD_READS,
                 CONNECTIONS,
+                LOGINS,
                 REQUEST_MEMORY,
                 REQUEST_MEMORY_MAX,
                 DIRECT_MEMORY,

@@ -10,6 +10,7 @@ import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.api.produce.ProduceOverhead;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.net.server.RequestHandler;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one connection, which decodes its requests and dispatches them to handlers. As in Kafka, an unknown API,
@@ -50,6 +53,9 @@ final class ClientConnection implements RequestHandler {
     private final ApiTable apis;
     private final RequestMetrics metrics;
     private final BoundedLog log;
+    /** Null if the listener does not use SASL. */
+    private final @Nullable SaslSession sasl;
+
     private final Map<Class<?>, Object> attachments = new HashMap<>();
     private final List<Runnable> closeActions = new ArrayList<>();
     private Principal principal = Principal.ANONYMOUS;
@@ -60,6 +66,7 @@ final class ClientConnection implements RequestHandler {
             String listener,
             ListenerKind kind,
             ListenerSecurity security,
+            @Nullable Authenticator authenticator,
             ApiTable apis,
             RequestMetrics metrics,
             BoundedLog log) {
@@ -70,15 +77,24 @@ final class ClientConnection implements RequestHandler {
         this.apis = apis;
         this.metrics = metrics;
         this.log = log;
+        this.sasl = security.protocol().usesSasl()
+                ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
+                : null;
     }
 
     @Override
     public void handle(Exchange exchange) {
+        if (sasl != null && sasl.takeRawToken(exchange)) {
+            return;
+        }
         ClientRequest request;
         ApiMessage body;
         try {
             ByteBuf frame = exchange.frame();
             ServedApi api = served(frame);
+            if (sasl != null) {
+                sasl.admit(api.key());
+            }
             short version = Headers.apiVersion(frame);
             RequestHeader header = Headers.readRequestHeader(frame, api.key());
             if (!api.serves(version)) {
@@ -94,7 +110,9 @@ final class ClientConnection implements RequestHandler {
             closeWithWarning(exchange, String.valueOf(e.getMessage()));
             return;
         }
-        request.handle(body);
+        if (sasl == null || !sasl.take(exchange, request, body)) {
+            request.handle(body);
+        }
     }
 
     private ServedApi served(ByteBuf frame) {
@@ -140,6 +158,9 @@ final class ClientConnection implements RequestHandler {
     @Override
     public void closed() {
         closed = true;
+        if (sasl != null) {
+            sasl.closed();
+        }
         closeActions.forEach(Runnable::run);
         closeActions.clear();
         attachments.clear();

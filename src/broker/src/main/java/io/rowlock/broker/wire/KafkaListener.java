@@ -4,11 +4,13 @@ import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.server.TcpServer;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** An address at which this node serves the Kafka protocol. Thread-safe. */
 public final class KafkaListener {
@@ -16,6 +18,7 @@ public final class KafkaListener {
 
     /**
      * @param name as in the configuration, such as {@code client}
+     * @param authenticator required if the listener uses SASL
      * @param apis the served APIs, of which this listener uses those for {@code kind}
      * @param metrics shared by all listeners of the node
      */
@@ -24,6 +27,7 @@ public final class KafkaListener {
             String name,
             ListenerKind kind,
             ListenerSecurity security,
+            @Nullable Authenticator authenticator,
             TcpServer.Settings settings,
             ConnectionResources shared,
             ApiTable apis,
@@ -31,7 +35,7 @@ public final class KafkaListener {
             AuditLog audit) {
         this.server = new TcpServer(vertx, settings, shared, security.tls(), connection -> {
             ClientConnection client =
-                    new ClientConnection(connection, name, kind, security, apis, metrics, shared.log());
+                    new ClientConnection(connection, name, kind, security, authenticator, apis, metrics, shared.log());
             return security.tls() == null ? client : new TlsAuthentication(connection, client, kind, audit);
         });
     }

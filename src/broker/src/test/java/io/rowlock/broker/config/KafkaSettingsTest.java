@@ -69,7 +69,10 @@ class KafkaSettingsTest {
                         .toList());
         assertThat(BrokerConfigs.all().stream()
                         .map(Setting::name)
-                        .filter(name -> !List.of("record.validation", "controlled.shutdown.min.isr.wait.ms")
+                        .filter(name -> !List.of(
+                                        "record.validation",
+                                        "controlled.shutdown.min.isr.wait.ms",
+                                        "connection.authentication.timeout.ms")
                                 .contains(name)))
                 .isSubsetOf(lines("kafka-broker-settings.tsv")
                         .map(KafkaSettingsTest::name)

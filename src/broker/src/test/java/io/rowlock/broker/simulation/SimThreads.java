@@ -29,6 +29,8 @@ final class SimThreads {
                 disk,
                 disk,
                 disk,
+                disk,
+                disk,
                 disk);
     }
 

@@ -59,7 +59,7 @@ public final class RawClient implements AutoCloseable {
 
     /** The next answer, which must be to {@code correlationId}. */
     public ApiMessage receive(ApiKey api, int version, int correlationId) throws IOException {
-        ByteBuf frame = Unpooled.wrappedBuffer(in.readNBytes(in.readInt()));
+        ByteBuf frame = Unpooled.wrappedBuffer(receiveFrame());
         int answered = Headers.readResponseHeader(frame, api, (short) version).correlationId();
         if (answered != correlationId) {
             throw new IOException("the answer is to " + answered + ", not to " + correlationId);
@@ -78,6 +78,10 @@ public final class RawClient implements AutoCloseable {
         } catch (java.net.SocketException reset) {
             return true;
         }
+    }
+
+    public byte[] receiveFrame() throws IOException {
+        return in.readNBytes(in.readInt());
     }
 
     @Override

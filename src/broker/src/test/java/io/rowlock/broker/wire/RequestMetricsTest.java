@@ -52,6 +52,7 @@ class RequestMetricsTest {
                 "client",
                 ListenerKind.CLIENT,
                 ListenerSecurity.PLAINTEXT,
+                null,
                 new TcpServer.Settings("127.0.0.1", 0, 1, 100, 128),
                 new ConnectionResources(
                         ConnectionLimits.defaults(), new MemoryBudget(1 << 22), PooledByteBufAllocator.DEFAULT, log),

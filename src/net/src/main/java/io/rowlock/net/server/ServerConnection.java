@@ -94,12 +94,24 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     /** Accepts no requests for {@code time}, to throttle a client that exceeds its quota. */
     public void mute(Duration time) {
+        scheduler.schedule(time, this::resume);
+        pause();
+    }
+
+    /** Accepts no requests until the matching call of {@link #resume}. */
+    public void pause() {
         mutes++;
-        scheduler.schedule(time, () -> {
-            mutes--;
-            pump();
-        });
         pump();
+    }
+
+    public void resume() {
+        mutes--;
+        pump();
+    }
+
+    /** Lowers the frame limit until the client has authenticated. {@link Integer#MAX_VALUE} restores it. */
+    public void limitFrames(int bytes) {
+        reader.limitFrames(bytes);
     }
 
     /** Stops accepting requests, responds to those in flight, and then closes. */

@@ -1,0 +1,87 @@
+package io.rowlock.broker.security.sasl;
+
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.SaslMechanism;
+import io.rowlock.ports.Clock;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the SASL logins of all listeners of a node, and records their outcomes. Thread-safe. */
+public final class Authenticator {
+
+    /** Names the mechanism of a client that chose none of the known ones. */
+    private static final String NO_MECHANISM = "none";
+
+    private final SaslSettings settings;
+    private final Supplier<MetadataImage> image;
+    private final Clock clock;
+    private final LoginPool pool;
+    private final AuditLog audit;
+    /** By the values of the metric's labels. */
+    private final Map<List<String>, LongAdder> outcomes = new ConcurrentHashMap<>();
+
+    /** @param logins derives keys and verifies signatures */
+    public Authenticator(SaslSettings settings, Supplier<MetadataImage> image, Clock clock, Executor logins) {
+        this.settings = settings;
+        this.image = image;
+        this.clock = clock;
+        this.pool = new LoginPool(logins);
+        this.audit = new AuditLog(clock);
+        for (SaslMechanism mechanism : SaslMechanism.values()) {
+            counter(mechanism.mechanismName(), "success");
+            counter(mechanism.mechanismName(), "failure");
+        }
+        counter(NO_MECHANISM, "failure");
+    }
+
+    public SaslSettings settings() {
+        return settings;
+    }
+
+    public Clock clock() {
+        return clock;
+    }
+
+    public Login start(SaslMechanism mechanism) {
+        return switch (mechanism) {
+            case PLAIN -> new PlainLogin(image, pool);
+            case SCRAM_SHA_256 -> new ScramLogin(ScramAlgorithm.SHA_256, image);
+            case SCRAM_SHA_512 -> new ScramLogin(ScramAlgorithm.SHA_512, image);
+            case OAUTHBEARER -> throw new IllegalStateException("OAUTHBEARER is not configured");
+        };
+    }
+
+    public void succeeded(SaslMechanism mechanism) {
+        counter(mechanism.mechanismName(), "success").increment();
+    }
+
+    public void failed(
+            String listener,
+            @Nullable InetSocketAddress client,
+            @Nullable SaslMechanism mechanism,
+            @Nullable String user,
+            String reason) {
+        String name = mechanism == null ? NO_MECHANISM : mechanism.mechanismName();
+        counter(name, "failure").increment();
+        audit.loginFailed(listener, client, name, user, reason);
+    }
+
+    private LongAdder counter(String mechanism, String result) {
+        return outcomes.computeIfAbsent(List.of(mechanism, result), any -> new LongAdder());
+    }
+
+    public void read(MetricSink sink) {
+        outcomes.forEach(
+                (labels, count) -> sink.value(BrokerMetrics.LOGINS, count.sum(), labels.get(0), labels.get(1)));
+    }
+}

@@ -1,0 +1,59 @@
+package io.rowlock.broker.security.sasl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.broker.cluster.store.Committed;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.ports.SecureBytes;
+import io.rowlock.protocol.ErrorCode;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** A user that a broker creates at its start, with both SCRAM mechanisms. An existing user's credentials are left unchanged. */
+public record InitialUser(String name, String password) {
+
+    private static final System.Logger LOG = System.getLogger(InitialUser.class.getName());
+    private static final int SALT_SEED_BYTES = 32;
+
+    public InitialUser {
+        if (!ScramChanges.isValidName(name)) {
+            throw new IllegalArgumentException(
+                    "A username must have 1 to " + ScramChanges.MAX_NAME_BYTES + " bytes and no NUL character");
+        }
+        if (password.isEmpty() || password.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("The password of " + name + " is empty or has a NUL character");
+        }
+    }
+
+    /** Derives the keys on the calling thread. Completes with the metadata version that has the outcome. */
+    public CompletionStage<Long> createIfMissing(MetadataStore store) {
+        ScramChanges changes = new ScramChanges();
+        for (ScramAlgorithm algorithm : ScramAlgorithm.values()) {
+            int iterations = ScramCredential.MIN_ITERATIONS;
+            byte[] salt = ScramCredential.textSalt(SecureBytes.next(SALT_SEED_BYTES));
+            byte[] salted = algorithm.saltedPassword(password.getBytes(UTF_8), salt, iterations);
+            changes.upsert(name, algorithm.code(), iterations, salt, salted);
+        }
+        return store.<Map<String, ScramChanges.Result>>updateEntries(entries ->
+                        entries.get(ScramUsers.KIND).names().contains(name) ? Map.of() : changes.applyTo(entries))
+                .thenApply(this::report);
+    }
+
+    private long report(Committed<Map<String, ScramChanges.Result>> done) {
+        ScramChanges.Result result = done.result().get(name);
+        if (result != null && result.error() == ErrorCode.NONE) {
+            LOG.log(System.Logger.Level.INFO, () -> "Created the user " + name);
+        } else if (result != null) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    () -> "The user " + name + " was not created. " + result.message()
+                            + " The next start tries again.");
+        }
+        return done.version();
+    }
+
+    @Override
+    public String toString() {
+        return "InitialUser[" + name + "]";
+    }
+}

@@ -1,0 +1,97 @@
+package io.rowlock.broker.security.sasl;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.math.BigInteger;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.List;
+
+/** The stored form of one password for one SCRAM mechanism. It can verify a client, but is not enough to log in. Immutable. */
+public final class ScramCredential {
+
+    static final int MIN_ITERATIONS = 4096;
+    static final int MAX_ITERATIONS = 16_384;
+
+    private static final int TEXT_SALT_BITS = 130;
+
+    private final ScramAlgorithm algorithm;
+    private final int iterations;
+    private final byte[] salt;
+    private final byte[] storedKey;
+    private final byte[] serverKey;
+
+    ScramCredential(ScramAlgorithm algorithm, int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
+        this.algorithm = algorithm;
+        this.iterations = iterations;
+        this.salt = salt;
+        this.storedKey = storedKey;
+        this.serverKey = serverKey;
+    }
+
+    static ScramCredential ofSaltedPassword(ScramAlgorithm algorithm, int iterations, byte[] salt, byte[] salted) {
+        return new ScramCredential(
+                algorithm,
+                iterations,
+                salt,
+                algorithm.hash(algorithm.hmac(salted, "Client Key".getBytes(US_ASCII))),
+                algorithm.hmac(salted, "Server Key".getBytes(US_ASCII)));
+    }
+
+    static ScramCredential ofPassword(ScramAlgorithm algorithm, int iterations, byte[] salt, byte[] password) {
+        return ofSaltedPassword(algorithm, iterations, salt, algorithm.saltedPassword(password, salt, iterations));
+    }
+
+    /** Turns at least 17 random bytes into a salt of the form that Kafka's Java client generates: a number in base 36. */
+    static byte[] textSalt(byte[] random) {
+        return new BigInteger(1, random)
+                .shiftRight(random.length * Byte.SIZE - TEXT_SALT_BITS)
+                .toString(Character.MAX_RADIX)
+                .getBytes(US_ASCII);
+    }
+
+    static ScramCredential decode(ScramAlgorithm algorithm, List<String> value) {
+        Base64.Decoder base64 = Base64.getDecoder();
+        return new ScramCredential(
+                algorithm,
+                Integer.parseInt(value.get(0)),
+                base64.decode(value.get(1)),
+                base64.decode(value.get(2)),
+                base64.decode(value.get(3)));
+    }
+
+    List<String> encode() {
+        Base64.Encoder base64 = Base64.getEncoder();
+        return List.of(
+                Integer.toString(iterations),
+                base64.encodeToString(salt),
+                base64.encodeToString(storedKey),
+                base64.encodeToString(serverKey));
+    }
+
+    public int iterations() {
+        return iterations;
+    }
+
+    byte[] salt() {
+        return salt;
+    }
+
+    /** Takes milliseconds, so it must not run on an event loop. */
+    boolean matchesPassword(byte[] password) {
+        return MessageDigest.isEqual(ofPassword(algorithm, iterations, salt, password).storedKey, storedKey);
+    }
+
+    boolean matchesProof(byte[] authMessage, byte[] proof) {
+        if (proof.length != algorithm.hashBytes()) {
+            return false;
+        }
+        byte[] clientKey = algorithm.hmac(storedKey, authMessage);
+        ScramAlgorithm.xorInto(clientKey, proof);
+        return MessageDigest.isEqual(algorithm.hash(clientKey), storedKey);
+    }
+
+    byte[] serverSignature(byte[] authMessage) {
+        return algorithm.hmac(serverKey, authMessage);
+    }
+}

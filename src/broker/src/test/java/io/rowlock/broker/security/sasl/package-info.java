@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.broker.security.sasl;
+
+import org.jspecify.annotations.NullMarked;
