@@ -353,4 +353,39 @@ class ConsumerMembershipTest {
                 .containsOnly(FakeBroker.TOPIC);
         assertThat(generation).isEqualTo(2);
     }
+
+    @Test
+    void aRetriedCommitDoesNotOverwriteALaterOne() {
+        coordinate();
+        TopicPartition first = new TopicPartition(FakeBroker.TOPIC, 0);
+        TopicPartition second = new TopicPartition(FakeBroker.TOPIC, 1);
+        List<Long> offsetsOfFirst = new ArrayList<>();
+        long failsUntil = clock.monotonicNanos() + Duration.ofSeconds(3).toNanos();
+        broker.others.put(ApiKey.OFFSET_COMMIT, request -> {
+            ((OffsetCommitRequest) request)
+                    .topics().get(0).partitions().stream()
+                            .filter(partition -> partition.partitionIndex() == 0)
+                            .forEach(partition -> offsetsOfFirst.add(partition.committedOffset()));
+            ErrorCode error =
+                    clock.monotonicNanos() < failsUntil ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : ErrorCode.NONE;
+            return new OffsetCommitResponse()
+                    .setTopics(List.of(new OffsetCommitResponse.OffsetCommitResponseTopic()
+                            .setName(FakeBroker.TOPIC)
+                            .setPartitions(List.of(new OffsetCommitResponse.OffsetCommitResponsePartition()
+                                    .setPartitionIndex(1)
+                                    .setErrorCode(error.code())))));
+        });
+        Consumer consumer = consumer(RebalanceListener.NONE);
+        takeOne(consumer);
+        scheduler.advance(Duration.ofSeconds(1));
+
+        var earlier = consumer.commit(Map.of(first, OffsetAndMetadata.of(1), second, OffsetAndMetadata.of(1)))
+                .subscribeAsCompletionStage();
+        var later = consumer.commit(Map.of(first, OffsetAndMetadata.of(2))).subscribeAsCompletionStage();
+        scheduler.advance(Duration.ofSeconds(10));
+
+        assertThat(List.of(earlier, later))
+                .allSatisfy(commit -> assertThat(commit).isCompleted());
+        assertThat(offsetsOfFirst).containsExactly(1L, 2L);
+    }
 }

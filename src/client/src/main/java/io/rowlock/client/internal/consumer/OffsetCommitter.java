@@ -39,6 +39,7 @@ final class OffsetCommitter {
 
     /** One call of {@link #commit}. */
     private static final class Commit {
+        /** Without the partitions that a later commit has stored. */
         final Map<TopicPartition, OffsetAndMetadata> offsets;
         /**
          * The partitions at the time of the call. A partition lost since then must not be committed, even if it was
@@ -49,7 +50,7 @@ final class OffsetCommitter {
         final CompletableFuture<Void> result = new CompletableFuture<>();
 
         Commit(Map<TopicPartition, OffsetAndMetadata> offsets, List<AssignedPartition> owners) {
-            this.offsets = offsets;
+            this.offsets = new HashMap<>(offsets);
             this.owners = owners;
         }
     }
@@ -200,11 +201,16 @@ final class OffsetCommitter {
             }
         }
         RetriableClientException retriable = null;
+        List<Commit> toRetry = new ArrayList<>();
         for (Commit commit : sent) {
             RuntimeException failure = failure(commit, errors, identity);
             if (failure instanceof RetriableClientException unavailable) {
                 retriable = unavailable;
+                toRetry.add(commit);
             } else {
+                commit.offsets.keySet().stream()
+                        .filter(id -> !errors.containsKey(id))
+                        .forEach(id -> toRetry.forEach(earlier -> earlier.offsets.remove(id)));
                 complete(commit, failure);
             }
         }
