@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.PeerReachability;
+import io.rowlock.broker.security.AuthorizationMode;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
@@ -178,6 +179,13 @@ public final class RunningBroker {
             throws Exception {
         Vertx vertx = dependencies.vertx();
         Membership member = dependencies.membership();
+        // An older image could lack the cluster secret, or leave authorization off.
+        await(dependencies.metadata().awaitVersion(member.registered().version()));
+        if (clients.stream().anyMatch(client -> client.security().authenticates())
+                && !AuthorizationMode.isEnforced(dependencies.metadata().image())) {
+            throw new IllegalStateException(
+                    "A listener authenticates, but the node's registration does not declare it");
+        }
         broker.start();
         // Peers may connect as soon as they see the registration, and they treat a refused connection as a crash.
         for (Address peer : peers) {

@@ -5,6 +5,8 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
@@ -184,7 +186,8 @@ public final class BrokerInProcess implements AutoCloseable {
                 store,
                 clock,
                 scheduler,
-                new NodeRegistration(nodeId, directory.id(), withPeers ? "rack-" + nodeId : null, endpoints, LEASE),
+                new NodeRegistration(nodeId, directory.id(), withPeers ? "rack-" + nodeId : null, endpoints, LEASE)
+                        .with(new NodeSecurity(security.authenticates(), ClusterSecret.generate())),
                 new Heard());
         Wait.result(membership.join());
         broker = new Broker(

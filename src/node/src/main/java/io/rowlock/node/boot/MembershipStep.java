@@ -1,10 +1,13 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.BrokerEpochFile;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
@@ -77,6 +80,14 @@ final class MembershipStep implements Step {
                                     + unsupported.levels().byName()
                                     + ". Start the node with the release that the other nodes run.");
                 }
+                if (result instanceof RegistrationResult.SecurityDisabled) {
+                    throw new StartupException(
+                            ExitCode.CONFIGURATION,
+                            "Node " + settings.nodeId() + " has a secured listener, but the cluster's feature "
+                                    + Feature.SECURITY.featureName() + " is off. Run this release on all nodes with"
+                                    + " PLAINTEXT listeners first. If feature upgrades are manual, then run"
+                                    + " kafka-features upgrade.");
+                }
                 directory.markLossReported();
                 new DirectoryOwner(membership.registered().clusterId(), settings.nodeId(), directory.id())
                         .store(directory.disk(), directory.root());
@@ -121,7 +132,11 @@ final class MembershipStep implements Step {
                 endpoints,
                 settings.leaseTtl(),
                 new NodeFeatures(FeatureLevels.SUPPORTED, settings.featureUpgrade()),
-                DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()));
+                DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()),
+                new NodeSecurity(
+                        settings.listeners(false).stream()
+                                .anyMatch(one -> one.advertised().protocol().startsWith("SASL")),
+                        ClusterSecret.generate()));
     }
 
     static <T> T await(CompletionStage<T> stage, Duration limit) throws InterruptedException {

@@ -22,12 +22,22 @@ public final class FeatureRules {
         return entries.get(FeatureLevels.FINALIZED).above(node.supported());
     }
 
+    /** Whether the feature is on, or the registration of this node would turn it on. Changes nothing. */
+    public static boolean isEnabledWith(Feature feature, EntryEditor entries, int nodeId, NodeFeatures features) {
+        if (entries.get(FeatureLevels.FINALIZED).isEnabled(feature)) {
+            return true;
+        }
+        Map<Integer, NodeFeatures> nodes = declarations(entries);
+        nodes.put(nodeId, features);
+        return automaticLevels(nodes.values()).isEnabled(feature);
+    }
+
     /** Stores a registration's declaration, and raises the levels if they waited only for this node. */
     public static void onRegistered(EntryEditor entries, int nodeId, long brokerEpoch, NodeFeatures features) {
         entries.update(NodeFeatures.DECLARED, Map.of(NodeFeatures.key(nodeId), features.encode(brokerEpoch)), Set.of());
         Map<Integer, NodeFeatures> nodes = declarations(entries);
         nodes.put(nodeId, features);
-        upgradeAutomatically(entries, nodes.values());
+        raise(entries, automaticLevels(nodes.values()));
     }
 
     /** Removes a node's declaration, and raises the levels if they waited only for this node. */
@@ -35,16 +45,14 @@ public final class FeatureRules {
         entries.update(NodeFeatures.DECLARED, Map.of(), Set.of(NodeFeatures.key(nodeId)));
         Map<Integer, NodeFeatures> nodes = declarations(entries);
         nodes.remove(nodeId);
-        upgradeAutomatically(entries, nodes.values());
+        raise(entries, automaticLevels(nodes.values()));
     }
 
-    private static void upgradeAutomatically(EntryEditor entries, Collection<NodeFeatures> nodes) {
-        if (nodes.stream().allMatch(node -> node.upgrade() == FeatureUpgrade.AUTO)) {
-            nodes.stream()
-                    .map(NodeFeatures::supported)
-                    .reduce(FeatureLevels::limitTo)
-                    .ifPresent(common -> raise(entries, common));
-        }
+    private static FeatureLevels automaticLevels(Collection<NodeFeatures> nodes) {
+        return nodes.stream()
+                .map(node -> node.upgrade() == FeatureUpgrade.AUTO ? node.supported() : FeatureLevels.NONE)
+                .reduce(FeatureLevels::limitTo)
+                .orElse(FeatureLevels.NONE);
     }
 
     /** Applies an operator's request: all of it or nothing. Returns the reason if it is rejected. */

@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.image.NodeInfo;
@@ -8,6 +9,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeRegistered;
 import io.rowlock.broker.cluster.rules.MetadataChange.ReplicasDisplaced;
+import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
@@ -49,6 +51,10 @@ final class RegistrationRules {
             return new RegistrationResult.UnsupportedFeatures(unsupported);
         }
         int id = node.nodeId();
+        if (node.hasSecuredListener()
+                && !FeatureRules.isEnabledWith(Feature.SECURITY, tx.entries(), id, node.features())) {
+            return new RegistrationResult.SecurityDisabled();
+        }
         tx.read().lockLease(id);
         Nodes nodes = tx.read().nodes();
         NodeInfo known = nodes.node(id);
@@ -65,6 +71,7 @@ final class RegistrationRules {
         }
         long epoch = tx.newBrokerEpoch();
         FeatureRules.onRegistered(tx.entries(), id, epoch, node.features());
+        node.security().store(tx.entries(), id);
         // Last, because the lease starts when it is written.
 
         tx.add(new NodeRegistered(
@@ -96,6 +103,7 @@ final class RegistrationRules {
         }
         tx.update(rows, (partition, row) -> row.with(without.apply(row.info())).withoutLastIsrMember(id));
         FeatureRules.onUnregistered(tx.entries(), id);
+        AuthenticatingNodes.declare(tx.entries(), id, false);
         tx.add(new MetadataChange.NodeUnregistered(id));
         return UnregisterResult.UNREGISTERED;
     }

@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.store;
 
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -21,7 +22,8 @@ public record NodeRegistration(
         Map<String, Endpoint> endpoints,
         Duration leaseTtl,
         NodeFeatures features,
-        DirectoryState directory) {
+        DirectoryState directory,
+        NodeSecurity security) {
 
     public NodeRegistration {
         endpoints = Map.copyOf(endpoints);
@@ -30,14 +32,33 @@ public record NodeRegistration(
     /** A node of this release whose directory has all acknowledged records. */
     public NodeRegistration(
             int nodeId, UUID directoryId, @Nullable String rack, Map<String, Endpoint> endpoints, Duration leaseTtl) {
-        this(nodeId, directoryId, rack, endpoints, leaseTtl, NodeFeatures.DEFAULT, DirectoryState.INTACT);
+        this(
+                nodeId,
+                directoryId,
+                rack,
+                endpoints,
+                leaseTtl,
+                NodeFeatures.DEFAULT,
+                DirectoryState.INTACT,
+                NodeSecurity.NONE);
     }
 
     public NodeRegistration with(NodeFeatures next) {
-        return new NodeRegistration(nodeId, directoryId, rack, endpoints, leaseTtl, next, directory);
+        return new NodeRegistration(nodeId, directoryId, rack, endpoints, leaseTtl, next, directory, security);
     }
 
     public NodeRegistration with(DirectoryState next) {
-        return new NodeRegistration(nodeId, directoryId, rack, endpoints, leaseTtl, features, next);
+        return new NodeRegistration(nodeId, directoryId, rack, endpoints, leaseTtl, features, next, security);
+    }
+
+    public NodeRegistration with(NodeSecurity next) {
+        return new NodeRegistration(nodeId, directoryId, rack, endpoints, leaseTtl, features, directory, next);
+    }
+
+    /** Whether a listener encrypts or authenticates. */
+    public boolean hasSecuredListener() {
+        return security.authenticates()
+                || endpoints.values().stream()
+                        .anyMatch(endpoint -> !endpoint.protocol().equals("PLAINTEXT"));
     }
 }

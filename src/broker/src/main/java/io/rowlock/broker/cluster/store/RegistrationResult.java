@@ -20,4 +20,7 @@ public sealed interface RegistrationResult {
 
     /** The cluster has finalized these levels, and the node does not support them. */
     record UnsupportedFeatures(FeatureLevels levels) implements RegistrationResult {}
+
+    /** The node has a secured listener, and the cluster's security feature is off. */
+    record SecurityDisabled() implements RegistrationResult {}
 }

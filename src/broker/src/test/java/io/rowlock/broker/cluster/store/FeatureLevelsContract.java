@@ -7,11 +7,16 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
+import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.NodeSecurity;
+import io.rowlock.broker.security.AuthorizationMode;
 import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +29,7 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
 
     private static final NodeFeatures OLD = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
     private static final NodeFeatures MANUAL = new NodeFeatures(FeatureLevels.SUPPORTED, FeatureUpgrade.MANUAL);
+    private static final NodeSecurity AUTHENTICATING = new NodeSecurity(true, null);
     private static final String NAME = Feature.TOPIC_CONFIGS.featureName();
     private static final EntryKind<Map<List<String>, List<String>>> SAMPLE = new EntryKind<>("sample", rows -> rows);
 
@@ -86,6 +92,49 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
         assertThat(Wait.result(store().register(node(2, OLD))))
                 .isEqualTo(new RegistrationResult.UnsupportedFeatures(FeatureLevels.SUPPORTED));
         assertThat(image().node(2)).isNull();
+    }
+
+    @Test
+    void authorizationIsEnforcedWhileAnAuthenticatingNodeIsRegistered() {
+        register(node(1, NodeFeatures.DEFAULT).with(AUTHENTICATING));
+        join(2);
+        shutDown(1);
+        assertThat(AuthorizationMode.isEnforced(image())).isTrue();
+
+        join(1);
+        assertThat(AuthorizationMode.isEnforced(image())).isFalse();
+
+        register(node(1, NodeFeatures.DEFAULT).with(AUTHENTICATING));
+        shutDown(1);
+        unregister(1);
+        assertThat(AuthorizationMode.isEnforced(image())).isFalse();
+    }
+
+    @Test
+    void aSecuredNodeIsRejectedUntilSecurityIsOn() {
+        register(node(1, OLD));
+        MetadataImage before = image();
+        NodeRegistration encrypting = new NodeRegistration(
+                2, new UUID(2, 2), null, Map.of("peer", new Endpoint("node-2", 9093, "SSL")), Duration.ofMinutes(1));
+        for (NodeRegistration secured :
+                List.of(encrypting, node(2, NodeFeatures.DEFAULT).with(AUTHENTICATING))) {
+            assertThat(Wait.result(store().register(secured))).isEqualTo(new RegistrationResult.SecurityDisabled());
+        }
+        assertThat(image().version()).isEqualTo(before.version());
+
+        register(node(1, NodeFeatures.DEFAULT).with(AUTHENTICATING));
+        assertThat(finalized().isEnabled(Feature.SECURITY)).isTrue();
+    }
+
+    @Test
+    void theFirstProposedSecretStays() {
+        ClusterSecret first = ClusterSecret.generate();
+        register(node(1, MANUAL).with(new NodeSecurity(false, first)));
+        register(node(2, MANUAL).with(new NodeSecurity(false, ClusterSecret.generate())));
+
+        byte[] message = {1};
+        assertThat(image().entries().get(ClusterSecret.STORED).orElseThrow().sign(message))
+                .isEqualTo(first.sign(message));
     }
 
     @Test

@@ -1,0 +1,21 @@
+package io.rowlock.broker.cluster.security;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.EntryKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The registered nodes that have a client listener that authenticates. */
+public final class AuthenticatingNodes {
+
+    /** Whether there is any: {@code [node id] -> []}. */
+    public static final EntryKind<Boolean> ANY = new EntryKind<>("authenticating-node", rows -> !rows.isEmpty());
+
+    private AuthenticatingNodes() {}
+
+    public static void declare(EntryEditor entries, int nodeId, boolean authenticates) {
+        List<String> key = List.of(Integer.toString(nodeId));
+        entries.update(ANY, authenticates ? Map.of(key, List.of()) : Map.of(), authenticates ? Set.of() : Set.of(key));
+    }
+}
