@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.StoredPartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,8 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,18 +36,24 @@ final class PartitionRows {
             """;
 
     private static final String VALUES = """
-            nullif(n.leader, -1), n.leader_epoch, n.partition_epoch, n.replicas::integer[], n.isr::integer[],
-            n.offline::integer[], nullif(n.adding, '{}')::integer[], nullif(n.removing, '{}')::integer[], n.min_in_sync,
-            nullif(n.standby, '{}')::integer[], nullif(n.last_in_sync, -1), ?
+            nullif(n.leader, -1), n.leader_epoch, n.partition_epoch, n.replicas::integer[],
+            coalesce(n.isr::integer[], '{}'), coalesce(n.offline::integer[], '{}'), n.adding::integer[],
+            n.removing::integer[], n.min_isr, n.elr::integer[], nullif(n.last_isr_member, -1), ?
             """;
 
+    /**
+     * The rows to write. In a select list, {@code unnest} streams its arrays side by side, whereas in a FROM clause it
+     * would first copy each one to temporary storage. Each topic id is sent once, and a row has its position in that list.
+     */
     private static final String GIVEN = """
-            FROM unnest(
-                ?::uuid[], ?::integer[], ?::integer[], ?::integer[], ?::integer[], ?::text[], ?::text[], ?::text[],
-                ?::text[], ?::text[], ?::integer[], ?::text[], ?::integer[]
-            ) AS n (
-                topic_id, partition_index, leader, leader_epoch, partition_epoch, replicas, isr, offline,
-                adding, removing, min_in_sync, standby, last_in_sync)
+            FROM (
+                SELECT (?::uuid[])[unnest(?::integer[])] AS topic_id, unnest(?::integer[]) AS partition_index,
+                    unnest(?::integer[]) AS leader, unnest(?::integer[]) AS leader_epoch,
+                    unnest(?::integer[]) AS partition_epoch, unnest(?::integer[]) AS min_isr,
+                    unnest(?::integer[]) AS last_isr_member,
+                    unnest(?::text[]) AS replicas, unnest(?::text[]) AS isr, unnest(?::text[]) AS offline,
+                    unnest(?::text[]) AS adding, unnest(?::text[]) AS removing, unnest(?::text[]) AS elr
+            ) AS n
             """;
 
     private static final String INSERT = "INSERT INTO rowlock.topic_partition (topic_id, partition_index, " + COLUMNS
@@ -63,7 +68,7 @@ final class PartitionRows {
 
     private final Sql sql;
     private final Map<String, List<Integer>> parsed = new HashMap<>();
-    private final Map<List<Integer>, String> formatted = new HashMap<>();
+    private final Map<String, UUID> parsedTopicIds = new HashMap<>();
 
     PartitionRows(Sql sql) {
         this.sql = sql;
@@ -77,7 +82,7 @@ final class PartitionRows {
         return ids.stream().mapToInt(PartitionId::index).toArray();
     }
 
-    /** Of a row that begins with the topic id and the partition index. */
+    /** Maps a row that begins with the topic id and the partition index. */
     static PartitionId id(ResultSet row) throws SQLException {
         return new PartitionId(row.getObject(1, UUID.class), row.getInt(2));
     }
@@ -87,7 +92,11 @@ final class PartitionRows {
         Map<PartitionId, StoredPartition> partitions = new LinkedHashMap<>();
         sql.forEach(
                 SELECT + filter,
-                row -> partitions.put(id(row), new StoredPartition(info(row), row.getInt(13))),
+                row -> {
+                    UUID topicId = parsedTopicIds.computeIfAbsent(row.getString(1), UUID::fromString);
+                    PartitionInfo info = info(row);
+                    partitions.put(new PartitionId(topicId, info.index()), new StoredPartition(info, row.getInt(13)));
+                },
                 parameters);
         return partitions;
     }
@@ -129,39 +138,60 @@ final class PartitionRows {
     }
 
     private void write(String statement, Map<PartitionId, StoredPartition> partitions, long version) {
-        List<PartitionInfo> infos =
-                partitions.values().stream().map(StoredPartition::info).toList();
-        int written = sql.update(
-                statement,
-                version,
-                topicIds(partitions.keySet()),
-                indexes(partitions.keySet()),
-                numbers(infos, PartitionInfo::leader),
-                numbers(infos, PartitionInfo::leaderEpoch),
-                numbers(infos, PartitionInfo::partitionEpoch),
-                literals(infos, PartitionInfo::replicas),
-                literals(infos, PartitionInfo::inSyncReplicas),
-                literals(infos, PartitionInfo::offlineReplicas),
-                literals(infos, PartitionInfo::addingReplicas),
-                literals(infos, PartitionInfo::removingReplicas),
-                numbers(infos, p -> p.elr().minIsr()),
-                literals(infos, p -> p.elr().replicas()),
-                numbers(partitions.values(), StoredPartition::lastIsrMember));
-        if (written != infos.size()) {
+        Columns columns = new Columns(partitions.size());
+        partitions.forEach(columns::add);
+        int written = sql.update(statement, columns.parameters(version));
+        if (written != partitions.size()) {
             throw new IllegalStateException(
-                    "Wrote " + written + " of " + infos.size() + " partitions under the cluster lock");
+                    "Wrote " + written + " of " + partitions.size() + " partitions under the cluster lock");
         }
     }
 
-    private static <T> int[] numbers(Collection<T> rows, ToIntFunction<T> field) {
-        return rows.stream().mapToInt(field).toArray();
-    }
+    /** The arrays of {@link #GIVEN}, filled in one pass over the rows. The driver sends them in binary form. */
+    private static final class Columns {
 
-    private String[] literals(List<PartitionInfo> partitions, Function<PartitionInfo, List<Integer>> field) {
-        return partitions.stream()
-                .map(p -> formatted.computeIfAbsent(
-                        field.apply(p),
-                        ids -> ids.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"))))
-                .toArray(String[]::new);
+        private final Map<UUID, Integer> topics = new LinkedHashMap<>();
+        private final Map<List<Integer>, String> literals = new HashMap<>();
+        private final int[][] numbers;
+        private final @Nullable String[][] lists;
+        private int size;
+
+        Columns(int rows) {
+            numbers = new int[7][rows];
+            lists = new String[6][rows];
+        }
+
+        void add(PartitionId id, StoredPartition row) {
+            PartitionInfo p = row.info();
+            numbers[0][size] = topics.computeIfAbsent(id.topicId(), any -> topics.size() + 1);
+            numbers[1][size] = id.index();
+            numbers[2][size] = p.leader();
+            numbers[3][size] = p.leaderEpoch();
+            numbers[4][size] = p.partitionEpoch();
+            numbers[5][size] = p.elr().minIsr();
+            numbers[6][size] = row.lastIsrMember();
+            lists[0][size] = literal(p.replicas());
+            lists[1][size] = literal(p.inSyncReplicas());
+            lists[2][size] = literal(p.offlineReplicas());
+            lists[3][size] = literal(p.addingReplicas());
+            lists[4][size] = literal(p.removingReplicas());
+            lists[5][size] = literal(p.elr().replicas());
+            size++;
+        }
+
+        /** An empty list becomes null, which PostgreSQL does not have to parse. */
+        private @Nullable String literal(List<Integer> ids) {
+            return ids.isEmpty()
+                    ? null
+                    : literals.computeIfAbsent(
+                            ids, any -> ids.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}")));
+        }
+
+        Object[] parameters(long version) {
+            List<Object> parameters = new ArrayList<>(List.of(version, Sql.column("uuid", topics.keySet())));
+            parameters.addAll(Arrays.asList(numbers));
+            parameters.addAll(Arrays.asList(lists));
+            return parameters.toArray();
+        }
     }
 }

@@ -33,18 +33,12 @@ public record EligibleLeaderReplicas(int minIsr, List<Integer> replicas) {
         }
         return new EligibleLeaderReplicas(
                 minIsr,
-                all.stream()
-                        .filter(id -> previousIsr.contains(id) || replicas.contains(id))
-                        .filter(id -> !isr.contains(id))
-                        .toList());
+                NodeIds.filter(all, id -> (previousIsr.contains(id) || replicas.contains(id)) && !isr.contains(id)));
     }
 
     public EligibleLeaderReplicas without(List<Integer> nodes) {
-        return nodes.stream().noneMatch(replicas::contains)
-                ? this
-                : new EligibleLeaderReplicas(
-                        minIsr,
-                        replicas.stream().filter(id -> !nodes.contains(id)).toList());
+        List<Integer> rest = NodeIds.without(replicas, nodes);
+        return rest.size() == replicas.size() ? this : new EligibleLeaderReplicas(minIsr, rest);
     }
 
     public EligibleLeaderReplicas withMinIsr(int newMinIsr) {

@@ -1,6 +1,5 @@
 package io.rowlock.broker.cluster.image;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -69,26 +68,17 @@ public record PartitionInfo(
 
     /** The replicas once the reassignment is done; all of them if there is none. */
     public List<Integer> targetReplicas() {
-        return without(replicas, removingReplicas);
+        return NodeIds.without(replicas, removingReplicas);
     }
 
     /** The replicas as they were before the reassignment; all of them if there is none. */
     public List<Integer> originalReplicas() {
-        return without(replicas, addingReplicas);
+        return NodeIds.without(replicas, addingReplicas);
     }
 
     /** The number of replicas. During a reassignment, the smaller of the numbers before and after it. */
     public int replicationFactor() {
         return replicas.size() - Math.max(addingReplicas.size(), removingReplicas.size());
-    }
-
-    private static List<Integer> without(List<Integer> all, List<Integer> some) {
-        if (some.isEmpty()) {
-            return all;
-        }
-        List<Integer> rest = new ArrayList<>(all);
-        rest.removeAll(some);
-        return rest;
     }
 
     /** Starts a new leader epoch, even if the leader stays the same. The leader may be {@link #NO_LEADER}. */
@@ -138,7 +128,7 @@ public record PartitionInfo(
                 partitionEpoch + 1,
                 newReplicas,
                 isr,
-                offlineReplicas.stream().filter(newReplicas::contains).toList(),
+                NodeIds.filter(offlineReplicas, newReplicas::contains),
                 adding,
                 removing,
                 elr.afterIsrChange(newReplicas, inSyncReplicas, isr));

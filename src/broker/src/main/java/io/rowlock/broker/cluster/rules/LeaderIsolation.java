@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.image.NodeIds;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,9 @@ public record LeaderIsolation(int isolatedNode, Map<Integer, Set<Integer>> reach
         // The stored minimum is 1 until the leader first changes the ISR.
         int required = Math.max(CONNECTED_REPLICAS_MIN, p.elr().minIsr());
         if (p.leader() != isolatedNode
-                || without(p.inSyncReplicas(), reachableByReporter.keySet()).size() >= required) {
+                || NodeIds.without(p.inSyncReplicas(), reachableByReporter.keySet())
+                                .size()
+                        >= required) {
             return p;
         }
         for (int candidate : p.replicas()) {
@@ -49,19 +52,11 @@ public record LeaderIsolation(int isolatedNode, Map<Integer, Set<Integer>> reach
                 if (connected.size() >= required) {
                     return p.withLeader(
                             candidate,
-                            inSync
-                                    ? p.inSyncReplicas().stream()
-                                            .filter(connected::contains)
-                                            .toList()
-                                    : List.of(candidate));
+                            inSync ? NodeIds.filter(p.inSyncReplicas(), connected::contains) : List.of(candidate));
                 }
             }
         }
         return p;
-    }
-
-    private static List<Integer> without(List<Integer> all, Set<Integer> some) {
-        return all.stream().filter(id -> !some.contains(id)).toList();
     }
 
     /** Includes the candidate itself. */

@@ -1,18 +1,20 @@
 package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.NodeIds;
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * The effect on one partition when nodes join, leave or lose a replica. Each method returns its argument if nothing changes.
+ * The effect on one partition when nodes join, leave or lose a replica. Each method returns its argument if nothing
+ * changes.
  *
- * <p>They maintain two invariants. If a partition has a leader, every ISR member is a serving node and none is offline. If it has
- * none, no member of the ISR or the {@linkplain EligibleLeaderReplicas ELR} is both active and online, and the first one to return leads. An expired
- * lease alone changes nothing, because the node can still renew it until it is fenced.
+ * <p>They maintain two invariants. If a partition has a leader, every ISR member is a serving node and none is offline.
+ * If it has none, no member of the ISR or the {@linkplain EligibleLeaderReplicas ELR} is both active and online, and
+ * the first one to return leads. An expired lease alone changes nothing, because the node can still renew it until it
+ * is fenced.
  */
 final class PartitionRules {
 
@@ -20,38 +22,42 @@ final class PartitionRules {
 
     /** A new partition. Inactive nodes start outside the ISR, unless all replicas are inactive. */
     static PartitionInfo created(int index, List<Integer> replicas, IntPredicate absent) {
-        List<Integer> present = replicas.stream().filter(id -> !absent.test(id)).toList();
+        List<Integer> present = NodeIds.filter(replicas, absent.negate());
         return present.isEmpty()
                 ? new PartitionInfo(index, PartitionInfo.NO_LEADER, 0, 0, replicas, replicas)
                 : new PartitionInfo(index, present.get(0), 0, 0, replicas, present);
     }
 
     /**
-     * Nodes leave the cluster with their data intact. If no replica can lead, the ISR stays, so that any member can lead later.
+     * Nodes are fenced or stop, with their data intact. The first active ISR member replaces a leader that leaves, or
+     * else the first active ELR member. If there is neither, the ISR stays, so that any member can lead when it
+     * returns.
      *
      * @param active false for the leaving nodes
      */
     static PartitionInfo onNodesLeft(PartitionInfo p, Set<Integer> leaving, IntPredicate active) {
-        boolean leaderLeaves = leaving.contains(p.leader());
-        if (p.leader() == PartitionInfo.NO_LEADER
-                || (!leaderLeaves && p.inSyncReplicas().stream().noneMatch(leaving::contains))) {
+        if (p.leader() == PartitionInfo.NO_LEADER) {
             return p;
         }
-        int leader = leaderLeaves ? firstInIsr(p, active) : p.leader();
-        if (leader == PartitionInfo.NO_LEADER) {
-            int fromElr = firstInElr(p, active);
-            return p.withLeader(fromElr, fromElr == PartitionInfo.NO_LEADER ? p.inSyncReplicas() : List.of(fromElr));
+        List<Integer> staying = NodeIds.without(p.inSyncReplicas(), leaving);
+        if (!leaving.contains(p.leader())) {
+            return staying.size() == p.inSyncReplicas().size() ? p : p.withIsr(staying);
         }
-        List<Integer> staying =
-                p.inSyncReplicas().stream().filter(id -> !leaving.contains(id)).toList();
-        return leaderLeaves ? p.withLeader(leader, staying) : p.withIsr(staying);
+        int fromIsr = firstInIsr(p, active);
+        if (fromIsr != PartitionInfo.NO_LEADER) {
+            return p.withLeader(fromIsr, staying);
+        }
+        int fromElr = firstInElr(p, active);
+        if (fromElr != PartitionInfo.NO_LEADER) {
+            return p.withLeader(fromElr, List.of(fromElr));
+        }
+        return p.withLeader(PartitionInfo.NO_LEADER, p.inSyncReplicas());
     }
 
     private static int firstInElr(PartitionInfo p, IntPredicate wanted) {
-        return p.elr().replicas().stream()
-                .filter(id -> wanted.test(id) && !p.offlineReplicas().contains(id))
-                .findFirst()
-                .orElse(PartitionInfo.NO_LEADER);
+        return NodeIds.first(
+                p.elr().replicas(),
+                id -> wanted.test(id) && !p.offlineReplicas().contains(id));
     }
 
     /** A node registers with its data intact. */
@@ -74,13 +80,10 @@ final class PartitionRules {
             return p.elr().replicas().contains(nodeId) ? p.withLeader(nodeId, List.of(nodeId)) : p;
         }
         int minIsr = Math.max(p.elr().minIsr(), p.inSyncReplicas().size());
-        return p.withElr(p.elr().withMinIsr(minIsr))
-                .withLeader(
-                        nodeId,
-                        p.inSyncReplicas().stream()
-                                .filter(id ->
-                                        active.test(id) && !p.offlineReplicas().contains(id))
-                                .toList());
+        List<Integer> isr = NodeIds.filter(
+                p.inSyncReplicas(),
+                id -> active.test(id) && !p.offlineReplicas().contains(id));
+        return p.withElr(p.elr().withMinIsr(minIsr)).withLeader(nodeId, isr);
     }
 
     /**
@@ -92,8 +95,7 @@ final class PartitionRules {
         if (next.leader() != PartitionInfo.NO_LEADER || !next.inSyncReplicas().contains(nodeId)) {
             return next;
         }
-        List<Integer> others =
-                next.inSyncReplicas().stream().filter(id -> id != nodeId).toList();
+        List<Integer> others = NodeIds.without(next.inSyncReplicas(), nodeId);
         if (others.isEmpty()) {
             others = next.elr().replicas();
         }
@@ -110,8 +112,7 @@ final class PartitionRules {
         if (!p.replicas().contains(nodeId) || p.offlineReplicas().contains(nodeId)) {
             return p;
         }
-        List<Integer> offline = new ArrayList<>(p.offlineReplicas());
-        offline.add(nodeId);
+        List<Integer> offline = NodeIds.plus(p.offlineReplicas(), nodeId);
         PartitionInfo next = onNodesLeft(p, Set.of(nodeId), id -> id != nodeId && active.test(id));
         // A log that an operator repairs may lack acknowledged records.
         return next.withElr(next.elr().without(List.of(nodeId))).withOffline(offline, p.partitionEpoch() + 1);
@@ -122,8 +123,7 @@ final class PartitionRules {
         if (!p.offlineReplicas().contains(nodeId)) {
             return p;
         }
-        List<Integer> offline =
-                p.offlineReplicas().stream().filter(id -> id != nodeId).toList();
+        List<Integer> offline = NodeIds.without(p.offlineReplicas(), nodeId);
         int nextEpoch = p.partitionEpoch() + 1;
         PartitionInfo online = p.withOffline(offline, nextEpoch);
         return active.test(nodeId) ? electReturning(online, nodeId, active).withOffline(offline, nextEpoch) : online;
@@ -137,8 +137,7 @@ final class PartitionRules {
                     ? p.withIsr(p.inSyncReplicas()).withElr(p.elr().without(lost))
                     : p;
         }
-        List<Integer> others =
-                p.inSyncReplicas().stream().filter(id -> id != nodeId).toList();
+        List<Integer> others = NodeIds.without(p.inSyncReplicas(), nodeId);
         PartitionInfo next = p.withIsr(others);
         if (p.leader() == nodeId) {
             int fromIsr = firstInIsr(next, active);
@@ -152,8 +151,7 @@ final class PartitionRules {
 
     /** A {@link DisplacedReplica} is back with all acknowledged records, and the partition has no leader. */
     static PartitionInfo onDirectoryReturned(PartitionInfo p, int nodeId) {
-        List<Integer> isr = new ArrayList<>(p.inSyncReplicas());
-        isr.add(nodeId);
+        List<Integer> isr = NodeIds.plus(p.inSyncReplicas(), nodeId);
         // The rest of the ISR is down or offline. It stays eligible, as when a node returns.
         return p.offlineReplicas().contains(nodeId)
                 ? p.withIsr(isr)
@@ -166,8 +164,7 @@ final class PartitionRules {
         if (p.leader() == PartitionInfo.NO_LEADER || !p.inSyncReplicas().contains(nodeId)) {
             return p;
         }
-        List<Integer> others =
-                p.inSyncReplicas().stream().filter(id -> id != nodeId).toList();
+        List<Integer> others = NodeIds.without(p.inSyncReplicas(), nodeId);
         if (others.stream().noneMatch(live::test)) {
             return p;
         }
@@ -186,10 +183,7 @@ final class PartitionRules {
     }
 
     /** The first ISR member in replica order that is {@code wanted}. */
-    static int firstInIsr(PartitionInfo p, IntPredicate wanted) {
-        return p.replicas().stream()
-                .filter(id -> p.inSyncReplicas().contains(id) && wanted.test(id))
-                .findFirst()
-                .orElse(PartitionInfo.NO_LEADER);
+    private static int firstInIsr(PartitionInfo p, IntPredicate wanted) {
+        return NodeIds.first(p.replicas(), id -> p.inSyncReplicas().contains(id) && wanted.test(id));
     }
 }

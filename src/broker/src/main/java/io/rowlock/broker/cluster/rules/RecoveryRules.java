@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.image.NodeIds;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectoriesReported;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,14 +69,10 @@ final class RecoveryRules {
                 ? p
                 : p.withReplicas(
                         PartitionInfo.NO_LEADER,
-                        plus(p.replicas(), nodeId),
+                        NodeIds.plus(p.replicas(), nodeId),
                         p.inSyncReplicas(),
                         p.addingReplicas(),
-                        plus(p.removingReplicas(), nodeId));
-    }
-
-    private static List<Integer> plus(List<Integer> ids, int another) {
-        return Stream.concat(ids.stream(), Stream.of(another)).toList();
+                        NodeIds.plus(p.removingReplicas(), nodeId));
     }
 
     static void reportReplicas(MetadataTransaction tx, int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
