@@ -3,7 +3,7 @@ package io.rowlock.broker.cluster;
 import io.rowlock.ports.RandomSource;
 import java.util.Random;
 
-/** The same draws in every run. */
+/** A random source with the same values in every run. */
 public final class FixedRandom implements RandomSource {
     private final Random random = new Random(42);
 

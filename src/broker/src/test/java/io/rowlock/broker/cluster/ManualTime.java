@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Time that passes only when a test says so, and runs what is due in order. */
+/** A clock and scheduler that advance only when a test says so, and run due tasks in order. */
 public final class ManualTime implements Clock, Scheduler {
 
     private record Task(long dueNanos, long order, Runnable action) {}

@@ -42,7 +42,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void isEmptyBeforeTheFirstAnswerAndWholeAfterIt() {
+    void isEmptyUntilTheFirstResponse() {
         register();
         create("a");
         assertThat(metadata.image()).isSameAs(MetadataImage.EMPTY);
@@ -52,7 +52,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void followsEveryChangeInOrderAndTellsItsListeners() {
+    void publishesEveryChangeInOrder() {
         List<String> heard = new ArrayList<>();
         metadata.addListener((previous, next, delta) -> {
             assertThat(metadata.image()).isSameAs(next);
@@ -70,7 +70,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void asksAgainAfterAnErrorOfThisMachine() {
+    void pollsAgainAfterALocalError() {
         metadata.start();
         store.breakOnce();
         time.advance(POLL);
@@ -80,13 +80,13 @@ class MetadataCacheTest {
     }
 
     @Test
-    void pollsWhereNobodyHints() {
+    void pollsWithoutHints() {
         metadata.start();
         assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(10);
     }
 
     @Test
-    void pollsRarelyForAsLongAsChangesAreAnnounced() {
+    void pollsRarelyWhileNotificationsWork() {
         Duration rare = POLL.multipliedBy(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
         metadata.start();
         assertThat(questionsWhile(() -> metadata.setNotificationsActive(true)))
@@ -98,7 +98,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void anAnnouncedChangeThatCouldNotBeReadIsAskedForAgainSoon() {
+    void retriesSoonIfANotifiedChangeCannotBeRead() {
         register();
         metadata.start();
         metadata.setNotificationsActive(true);
@@ -118,7 +118,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void asksOnceMoreWhenHintedDuringAQuestion() {
+    void pollsOnceMoreAfterAHintDuringAPoll() {
         register();
         metadata.start();
         store.hold();
@@ -134,7 +134,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void goesOnAfterAnOutageWithoutABusyLoop() {
+    void resumesAfterAnOutageWithoutABusyLoop() {
         register();
         metadata.start();
         store.cut();
@@ -150,7 +150,7 @@ class MetadataCacheTest {
 
     /** Whoever creates a topic while it is being told waits, as it must, until the last listener has it. */
     @Test
-    void aVersionIsAwaitedUntilAllListenersHaveHeardOfIt() {
+    void awaitVersionWaitsForAllListeners() {
         List<CompletableFuture<Void>> meanwhile = new ArrayList<>();
         metadata.addListener((previous, next, delta) -> {
             CompletableFuture<Void> awaited =
@@ -185,7 +185,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void aListenerThatFailsHindersNeitherTheNextNorTheImage() {
+    void aFailingListenerAffectsNeitherOtherListenersNorTheImage() {
         List<Long> heard = new ArrayList<>();
         metadata.addListener((previous, next, delta) -> {
             throw new IllegalStateException("as a test");
@@ -202,7 +202,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void neverGoesBack() {
+    void ignoresAnOlderVersion() {
         register();
         create("a");
         metadata.start();
@@ -215,7 +215,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void asksAgainAfterAnAnswerThatMakesNoSense() {
+    void pollsAgainAfterAnInvalidDelta() {
         register();
         create("a");
         PartitionInfo unheardOf = new PartitionInfo(0, 1, 0, 0, List.of(1), List.of(1));
@@ -261,7 +261,7 @@ class MetadataCacheTest {
     }
 
     @Test
-    void asksNothingAfterItWasClosed() {
+    void stopsPollingWhenClosed() {
         metadata.start();
         metadata.close();
         int before = store.questions;

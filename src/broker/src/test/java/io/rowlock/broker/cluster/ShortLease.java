@@ -5,7 +5,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import java.time.Duration;
 import java.util.UUID;
 
-/** The lease of nodes in tests whose clock only they move, and how these nodes register. */
+/** The lease period and the registration of nodes in tests with a manual clock. */
 public final class ShortLease {
 
     public static final Duration TTL = Duration.ofSeconds(6);

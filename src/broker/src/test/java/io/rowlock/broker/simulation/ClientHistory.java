@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients were told, and what must follow from it: what was acknowledged by all is there, what was read stays what it was,
- * and nothing is there twice or out of its producer's order.
+ * Records the clients' responses and checks them. Records acknowledged with {@code acks=all} are present, consumed
+ * records never change, and no record is duplicated or out of its producer's order.
  */
 final class ClientHistory {
 

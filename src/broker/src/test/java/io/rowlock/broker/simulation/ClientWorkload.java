@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Producers and consumers of all partitions; what they were told must be so, and in the end everything of it must be there. */
+/** Runs producers and consumers on all partitions, and checks their history during the run and at its end. */
 final class ClientWorkload implements Invariant {
     private static final int COMMITTERS = 3;
     private static final int PAUSE_MILLIS_MIN = 100;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One cluster, its clients and its misfortunes, all from one seed and in one thread. First everything goes wrong for a while;
- * then nothing does, and everything has to come right again.
+ * One cluster with its clients and faults, run from one seed in one thread. Faults are injected for a while, and then
+ * the cluster has to recover.
  */
 final class ClusterSimulation {
     private static final int NODES = 3;

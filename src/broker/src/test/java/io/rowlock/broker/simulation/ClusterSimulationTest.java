@@ -10,9 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clusters to which everything happens that may; see {@link ClientHistory} and {@link ReplicaInvariants} for what must hold all the same.
- * The same ones in every run, or as many and from such a seed on as {@code rowlock.simulation.seeds} and {@code
- * rowlock.simulation.seed} say.
+ * Runs clusters under all faults, and checks {@link ClientHistory} and {@link ReplicaInvariants}. The seeds are fixed,
+ * unless {@code rowlock.simulation.seeds} sets their number or {@code rowlock.simulation.seed} the first one.
  */
 class ClusterSimulationTest {
     private static final int SEEDS = Tier.choose(200, 2_000);
@@ -61,7 +60,7 @@ class ClusterSimulationTest {
 
     @Test
     @BothTiers
-    void keepsEveryPromiseWhateverHappens() throws InterruptedException {
+    void invariantsHoldUnderAllFaults() throws InterruptedException {
         int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
         long first = Long.getLong("rowlock.simulation.seed", 0);
         EventCounts tally = new SeedRunner(ClusterSimulationTest::run).runAll(first, count);

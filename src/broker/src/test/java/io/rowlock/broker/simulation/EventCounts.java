@@ -3,7 +3,7 @@ package io.rowlock.broker.simulation;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How often what happened. */
+/** Counts events by name. */
 final class EventCounts {
     private final Map<String, Long> counts = new TreeMap<>();
 

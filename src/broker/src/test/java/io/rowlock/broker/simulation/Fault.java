@@ -2,7 +2,7 @@ package io.rowlock.broker.simulation;
 
 import java.time.Duration;
 
-/** Something that may go wrong. */
+/** A fault that a simulation can inject. */
 @FunctionalInterface
 interface Fault {
 

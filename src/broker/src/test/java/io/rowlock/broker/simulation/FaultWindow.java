@@ -3,7 +3,7 @@ package io.rowlock.broker.simulation;
 import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 
-/** The time in which one kind of fault strikes a cluster, and what the fault needs for it. */
+/** The period in which one kind of fault affects a cluster, with the helpers that the fault needs. */
 final class FaultWindow {
     /** How long a node is down, at most. */
     static final int DOWN_MILLIS_MAX = 5_000;

@@ -2,7 +2,7 @@ package io.rowlock.broker.simulation;
 
 import java.util.List;
 
-/** All that may go wrong in a simulation, and how often. */
+/** All kinds of faults, with their frequencies. */
 final class Faults {
 
     /** A new kind is one more line, and a method of a class for its subject. */

@@ -2,7 +2,7 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
 
-/** Something that must hold of a cluster, whatever happens to it; fails with a {@link ClientHistory.Violation}. */
+/** A property that must hold under all faults. A check fails with a {@link ClientHistory.Violation}. */
 interface Invariant {
 
     /**

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Links between nodes that are cut while all reach the store, in a cluster to which nothing else happens. */
+/** Cuts links between nodes that all reach the store, without other faults. */
 class IsolatedLeaderSimulationTest extends SteppedCluster {
 
     private static final Duration LONG = SimWorld.LEASE_TTL.multipliedBy(3);
@@ -40,7 +40,7 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
     }
 
     @Test
-    void itsFollowersGoOnWithoutIt() {
+    void theFollowersTakeOver() {
         PartitionInfo before = partition();
         followers(before).forEach(node -> cut(cluster.node(before.leader()), node));
         step(LONG);
@@ -77,7 +77,7 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
     }
 
     @Test
-    void aFollowerThatIsCutOffAloneTakesNothing() {
+    void anIsolatedFollowerMovesNoLeadership() {
         PartitionInfo before = partition();
         SimNode alone = followers(before).get(0);
         cut(cluster.node(before.leader()), alone);
@@ -89,7 +89,7 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
     }
 
     @Test
-    void whereNobodyHearsAnybodyNothingMoves() {
+    void aTotalPartitionMovesNoLeadership() {
         PartitionInfo before = partition();
         cut(cluster.node(1), cluster.node(2));
         cut(cluster.node(1), cluster.node(3));

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * On which disks everything is that was acknowledged. Where all of them were replaced, an operator has to say that somebody leads who
- * has less; but a store that was put back has forgotten who was in sync, and takes the best of what all replicas have.
+ * Tracks the disks that hold all acknowledged records. If all of them are replaced, only an unclean election gives the
+ * partition a leader. A restored store has forgotten the ISR, however, and elects the best remaining replica.
  */
 final class IsrDiskTracker {
     private final List<SimNode> nodes;

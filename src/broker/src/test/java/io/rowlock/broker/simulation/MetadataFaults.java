@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What operators do to partitions in the midst of everything else. */
+/** Operator actions on partitions during a simulation. */
 final class MetadataFaults {
     private static final int CANCELLED_PER_MILLE = 200;
 

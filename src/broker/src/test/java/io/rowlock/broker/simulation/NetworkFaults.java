@@ -1,6 +1,6 @@
 package io.rowlock.broker.simulation;
 
-/** What happens between two nodes. */
+/** Faults of the links between nodes. */
 final class NetworkFaults {
     private static final int CUT_MILLIS_MAX = 6_000;
 

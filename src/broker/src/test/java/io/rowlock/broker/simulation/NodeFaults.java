@@ -6,7 +6,7 @@ import io.rowlock.testkit.SimDisk;
 import java.time.Duration;
 import java.util.List;
 
-/** What happens to processes and to the machines that they run on. */
+/** Faults of processes, machines and disks. */
 final class NodeFaults {
     private static final int PAUSE_MILLIS_MAX = 6_000;
     private static final int MOMENT_MILLIS_MAX = 50;

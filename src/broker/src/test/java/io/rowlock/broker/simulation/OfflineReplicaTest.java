@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Disks that fail under nodes that live, in a cluster to which nothing else happens. */
+/** Fails disks under live nodes, without other faults. */
 class OfflineReplicaTest extends SteppedCluster {
 
     private static final DiskFaults NO_SYNC = new DiskFaults(0, 1000);
@@ -32,7 +32,7 @@ class OfflineReplicaTest extends SteppedCluster {
     }
 
     @Test
-    void aFollowerWhoseDiskFailsHoldsNobodyUp() {
+    void aFollowerWhoseDiskFailsDoesNotStallWrites() {
         produce();
         step(Duration.ofSeconds(1));
         SimNode failing = cluster.node(partition().leader() == 3 ? 2 : 3);

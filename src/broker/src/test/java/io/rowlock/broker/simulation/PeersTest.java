@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What nodes hear of each other, and of themselves, in a cluster without any topic. */
+/** Failure detection and self-fencing in a cluster without topics. */
 class PeersTest {
 
     private static final Duration HALF_A_LEASE = SimWorld.LEASE_TTL.dividedBy(2);
@@ -51,14 +51,14 @@ class PeersTest {
     }
 
     @Test
-    void aDeadNodeIsDeposedLongBeforeItsLeaseRunsOut() {
+    void aDeadNodeIsFencedLongBeforeItsLeaseExpires() {
         cluster.node(4).kill();
         step(HALF_A_LEASE);
         assertThat(state(cluster.node(4))).isEqualTo(NodeState.FENCED);
     }
 
     @Test
-    void aNodeThatAloneCannotReachTheStoreHearsThatItIsNotCountedOn() {
+    void aNodeCutOffFromTheStoreLearnsThatItIsFenced() {
         world.weather.cutOff(2);
         step(HALF_A_LEASE);
         assertThat(cutOff()).isEmpty();
@@ -74,7 +74,7 @@ class PeersTest {
 
     /** Clients would find nobody else, and there is a lot that it can still do. */
     @Test
-    void theLastNodeThatLivesSendsClientsAwayOnlyForAWhile() {
+    void theLastLiveNodeDisconnectsClientsOnlyForAWhile() {
         world.weather.setDown(true);
         cluster.nodes.subList(1, cluster.nodes.size()).forEach(SimNode::kill);
         step(SimWorld.LEASE_TTL.multipliedBy(2));
@@ -86,7 +86,7 @@ class PeersTest {
     }
 
     @Test
-    void whereNobodyReachesTheStoreNobodyIsCutOff() {
+    void noNodeCountsAsFencedIfTheStoreIsDownForAll() {
         world.weather.setDown(true);
         for (int i = 0; i < 60; i++) {
             step(HALF_A_LEASE);
@@ -100,7 +100,7 @@ class PeersTest {
     }
 
     @Test
-    void aNodeThatReachesNobodyDoesNotCountOnItself() {
+    void aFullyIsolatedNodeAssumesThatItIsFenced() {
         world.weather.cutOff(2);
         for (SimNode other : cluster.nodes) {
             if (other.id != 2) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Mistakes that break a rule of replication, each as a change of the source, with the simulation that has to find it. */
+/** Deliberate replication bugs, each as a source change with the simulation that has to find it. */
 @SuppressWarnings("ImmutableEnumChecker") // the list is a copy that nothing changes
 enum PlantedBug {
     REMOVAL_COUNTS_BEFORE_IT_IS_CONFIRMED(

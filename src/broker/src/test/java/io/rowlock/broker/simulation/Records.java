@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Looks into records as they travel and as they lie in logs. */
+/** Iterates over the records of responses and logs. */
 final class Records {
     private static final long PLAIN_BYTES_MAX = 1 << 20;
 

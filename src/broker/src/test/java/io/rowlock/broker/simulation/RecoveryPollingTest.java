@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A cluster whose store is older than before, and where a node is missing that may have more than the others. */
+/** A cluster with a restored store that waits for a node which may have the longest log. */
 class RecoveryPollingTest {
 
     private final SimWorld world = new SimWorld(1, Durability.FSYNC, Map.of());
@@ -25,7 +25,7 @@ class RecoveryPollingTest {
 
     /** Each question looks at all partitions, and whoever brings the node back may take days. */
     @Test
-    void whoHasSaidEverythingAsksSeldom() {
+    void aNodeThatHasReportedEverythingPollsRarely() {
         cluster.createTopic(2);
         cluster.nodes.forEach(SimNode::start);
         step(Duration.ofSeconds(3));

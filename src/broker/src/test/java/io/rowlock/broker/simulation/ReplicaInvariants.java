@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks into all nodes at once, which nobody else can: one leader to an epoch, epochs that grow, high watermarks that do not go
- * back while a process lives, below them the same bytes everywhere, ever, and whoever is in sync has all of them.
+ * Checks invariants across all nodes. Each epoch has one leader, epochs grow, and a high watermark never decreases
+ * within a process. The bytes below it are identical on all replicas and never change, and every ISR member has them.
  */
 final class ReplicaInvariants implements Invariant {
     private static final int READ_BYTES = 1 << 16;

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /**
- * Goes through histories on as many threads as there are processors. Each history runs in one of them from beginning to end and
- * shares nothing with others, so that its seed alone decides.
+ * Runs seeds on one thread per processor. A run stays on one thread and shares no state, so its seed alone determines
+ * it.
  */
 final class SeedRunner {
     /** So many that go wrong tell enough. */

@@ -3,7 +3,7 @@ package io.rowlock.broker.simulation;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs in a mutant, too: says what goes wrong in the cluster of a seed, or nothing. */
+/** Simulates the cluster of one seed, and returns its failure or null. Also runs inside a mutant. */
 public final class SeededCluster implements LongFunction<@Nullable String> {
 
     @Override

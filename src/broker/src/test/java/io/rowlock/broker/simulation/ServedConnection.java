@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to a simulated node: from frames to the handlers of a broker and back, answers in order. */
+/** A connection to a simulated node. It passes frames to the broker's handlers, and returns the responses in order. */
 final class ServedConnection implements SimServer.Session {
     private final SimProcess process;
     private final ApiTable apis;

@@ -29,7 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One process of a node: the engine put together as the application does it, on simulated ports. */
+/** One process of a node: the broker, assembled as in the application, on simulated ports. */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails here fails the simulation, by the world's scheduler
 final class SimBrokerProcess {
     static final Path DATA = Path.of("/data");

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What any client does: connect, learn who leads, ask. */
+/** The common part of simulated clients: connections, leader lookup and requests. */
 @SuppressWarnings("FutureReturnValueIgnored") // answers and failures come to whoever asked
 final class SimClient {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);

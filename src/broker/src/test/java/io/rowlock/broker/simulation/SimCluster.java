@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of one simulation and their topic, as faults and checks see them: from outside, and all at once. */
+/** The nodes and the topic of one simulation, as faults and invariants see them from outside. */
 final class SimCluster {
     private static final int PARTITIONS = 3;
 

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only one that commits for its group, each time a larger offset, to whatever node coordinates it by then. So what it is told
- * is committed can only be what it committed last, or tried to.
+ * The only committer of its group. It commits increasing offsets to the current coordinator, so a fetched offset must
+ * be the last one that it committed or tried to commit.
  */
 final class SimCommitter {
     private static final int FIND_VERSION = 4;

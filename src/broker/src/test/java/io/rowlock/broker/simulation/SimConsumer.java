@@ -12,7 +12,7 @@ import io.rowlock.protocol.message.FetchResponse.PartitionData;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer of one partition, who begins anew now and then and must find the same again. */
+/** A consumer of one partition, which sometimes starts over and must then read the same records. */
 final class SimConsumer {
     private static final short FETCH_VERSION = 17;
     private static final int WAIT_MILLIS = 500;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** The cluster's store of groups as one process reaches it. */
+/** One process's connection to the group store. */
 record SimGroupStore(GroupStore store, SimStoreConnection line) implements GroupStore {
 
     @Override

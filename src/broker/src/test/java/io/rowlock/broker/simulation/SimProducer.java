@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An idempotent producer of one partition: several batches under way, repeated in their order after a failure. A batch that
- * only a leader acknowledged may be lost; then the producer goes on under a new id, as Kafka's does.
+ * An idempotent producer of one partition, with several batches in flight that it retries in order. A batch
+ * acknowledged with {@code acks=1} may be lost. The producer then continues under a new id, as Kafka's does.
  */
 final class SimProducer {
     private static final short PRODUCE_VERSION = 13;

@@ -39,7 +39,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's store as one process reaches it, which notes what it sees of the metadata before it acts on it. */
+/** One process's view of the metadata store. It records each position that it sees before the process acts on it. */
 final class SimStore extends ForwardingStore implements LeadershipStore {
     private final InMemoryMetadataStore cluster;
     private final SimStoreConnection line;

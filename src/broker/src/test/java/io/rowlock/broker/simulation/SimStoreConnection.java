@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The way of one process to the store: it takes time, loses questions and answers, and is sometimes not there. */
+/** One process's connection to the store, with latency, lost requests and responses, and outages. */
 @SuppressWarnings("FutureReturnValueIgnored") // what follows an answer cannot fail
 final class SimStoreConnection {
     private static final int MICROS_MAX = 8_000;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 
-/** What stands for the threads of a simulated process: each task runs a little later, as chance decides. */
+/** The threads of a simulated process. Each task runs after a short random delay. */
 final class SimThreads {
     private static final int OWNER_MICROS = 200;
     private static final int DISK_MICROS = 2_000;

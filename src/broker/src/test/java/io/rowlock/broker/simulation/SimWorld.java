@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** What all nodes and clients of one simulation share. */
+/** The state that all nodes and clients of one simulation share. */
 final class SimWorld {
     private static final boolean STORY = Boolean.getBoolean("rowlock.simulation.story");
 

@@ -5,7 +5,9 @@ import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.Map;
 
-/** Three simulated nodes for tests that bring about one fault after the other; what must hold of replicas is checked after each step. */
+/**
+ * Three simulated nodes for tests that inject faults one by one. The replica invariants are checked after each step.
+ */
 abstract class SteppedCluster {
 
     final SimWorld world = new SimWorld(1, Durability.FSYNC, Map.of());

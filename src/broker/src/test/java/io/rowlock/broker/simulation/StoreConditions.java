@@ -4,7 +4,7 @@ import io.rowlock.testkit.SimRandom;
 import java.util.HashSet;
 import java.util.Set;
 
-/** How the store is at the moment. */
+/** The store's current outages, stalls and loss rates. */
 final class StoreConditions {
     private static final int STALL_MILLIS_MAX = 3_000;
     private static final int LATE_PER_MILLE = 200;

@@ -3,7 +3,7 @@ package io.rowlock.broker.simulation;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import java.util.List;
 
-/** What happens to the store, and on the way to it. */
+/** Faults of the store and of the connections to it. */
 final class StoreFaults {
     private static final int AWAY_MILLIS_MAX = 8_000;
     private static final int CUT_MILLIS_MAX = 6_000;

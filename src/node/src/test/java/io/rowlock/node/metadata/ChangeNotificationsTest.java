@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A node that does not poll within a test's time, and so knows of another's changes only what PostgreSQL announces. */
+/** Uses a poll interval longer than any test, so the node learns of changes only from notifications. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(180)
@@ -77,14 +77,14 @@ class ChangeNotificationsTest {
     }
 
     @Test
-    void everyChangeOfAnotherNodeIsHeard() throws Exception {
+    void everyChangeOfAnotherNodeIsReceived() throws Exception {
         for (int i = 0; i < 20; i++) {
             changeAndHear();
         }
     }
 
     @Test
-    void whatChangedWhileTheConnectionWasLostIsHeardAndSoIsWhatFollows() throws Exception {
+    void changesDuringAndAfterALostConnectionAreReceived() throws Exception {
         assertThat(number("SELECT count(pg_terminate_backend(pid, 60000))" + LISTENERS))
                 .isPositive();
         for (int i = 0; i < 5; i++) {

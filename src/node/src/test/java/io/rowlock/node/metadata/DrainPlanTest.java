@@ -51,7 +51,7 @@ class DrainPlanTest {
     }
 
     @Test
-    void whoHasLeastTakesMost() throws Exception {
+    void theLeastLoadedNodeGetsTheMostReplicas() throws Exception {
         join(1, "a");
         join(2, "a");
         join(3, "a");
@@ -70,7 +70,7 @@ class DrainPlanTest {
     }
 
     @Test
-    void whatIsOnAllNodesStays() throws Exception {
+    void aPartitionOnAllNodesStays() throws Exception {
         join(1, "a");
         join(2, "b");
         create(List.of(List.of(1, 2)));

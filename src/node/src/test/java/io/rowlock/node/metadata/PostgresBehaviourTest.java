@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What only the store in PostgreSQL has: its leases' cost, its outages, its views. */
+/** Behaviour specific to PostgreSQL: the cost of leases, outages and views. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)
@@ -66,7 +66,7 @@ class PostgresBehaviourTest {
 
     /** Which the process outlives: see {@link StoreThreads}. */
     @Test
-    void ofATransactionThatMeetsAnErrorNothingStays() throws Exception {
+    void aFailedTransactionIsRolledBack() throws Exception {
         Error error = new OutOfMemoryError("before the second statement");
         assertThatThrownBy(() -> Transaction.run(dataSource, connection -> {
                     try (Statement first = connection.createStatement()) {
@@ -104,7 +104,7 @@ class PostgresBehaviourTest {
     }
 
     @Test
-    void aMetadataChangeThatHangsHindersNoRenewal() throws Exception {
+    void aBlockedMetadataChangeDoesNotBlockRenewals() throws Exception {
         Registered node = register();
         try (Connection blocker = dataSource.getConnection();
                 Statement statement = blocker.createStatement()) {
@@ -155,7 +155,7 @@ class PostgresBehaviourTest {
     }
 
     @Test
-    void aBrokenRuleOfTheSchemaIsADefectAndNotAnOutage() {
+    void aConstraintViolationIsABugAndNotAnOutage() {
         NewTopic tooLong = new NewTopic(UUID.randomUUID(), "x".repeat(250), false, List.of(List.of(1)), Map.of());
         assertThatThrownBy(() -> Wait.result(store.createTopics(List.of(tooLong))))
                 .cause()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an operator sees of settings, and what SQL may do to them. */
+/** The view of configs, and the effect of editing their rows with SQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(180)
@@ -47,7 +47,7 @@ class PostgresConfigsViewTest {
     }
 
     @Test
-    void whatIsSetWhereIsARow() throws Exception {
+    void eachConfigIsARow() throws Exception {
         set(new ConfigResource.Node(3), Map.of("max.connections", "5"));
         set(new ConfigResource.AllNodes(), Map.of("log.retention.ms", "6"));
         assertThat(TestDatabase.ask(
@@ -58,7 +58,7 @@ class PostgresConfigsViewTest {
     }
 
     @Test
-    void onlyWhatChangesIsWrittenAnew() throws Exception {
+    void onlyChangedConfigsAreWritten() throws Exception {
         String before = "SELECT changed_at FROM rowlock.v_configs WHERE key = 'retention.ms'";
         String written = TestDatabase.ask(dataSource, before);
         set(new ConfigResource.Topic("orders"), Map.of("retention.ms", "1", "segment.ms", "2"));
@@ -70,7 +70,7 @@ class PostgresConfigsViewTest {
     }
 
     @Test
-    void aRowOfNobodyIsLeftOut() throws Exception {
+    void aRowWithAnInvalidNodeIdIsIgnored() throws Exception {
         TestDatabase.run(
                 dataSource,
                 "INSERT INTO rowlock.config VALUES ('broker', 'one', 'max.connections', '1')",

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What only PostgreSQL has of elections: locks, what large ones cost, and what operators see of them. */
+/** Elections in PostgreSQL: locks, the cost of large elections, and the operator's views. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)
@@ -116,7 +116,7 @@ class PostgresElectionTest {
     }
 
     @Test
-    void whileAllIsWellElectionsOnlyLook() throws Exception {
+    void checksWithoutWorkTakeNoLock() throws Exception {
         Connection holder = holding("SELECT 1 FROM rowlock.cluster FOR UPDATE");
         assertThat(depose(1)).isEmpty();
         assertThat(Wait.result(store.reportConnectionRefused(2, epoch(2), 1, epoch(1))))
@@ -140,7 +140,7 @@ class PostgresElectionTest {
     }
 
     @Test
-    void aRenewalThatComesWhileItsNodeIsDeposedIsRefused() throws Exception {
+    void aRenewalDuringFencingIsRejected() throws Exception {
         outlive(2, 3);
         // Holds the election up after it has locked the lease.
         Connection holder = holding("SELECT 1 FROM rowlock.node WHERE node_id = 1 FOR UPDATE");
@@ -157,7 +157,7 @@ class PostgresElectionTest {
 
     /** As where a server takes over whose clock is behind: nobody is taken for dead by that, and who is dead not for longer. */
     @Test
-    void aClockThatGoesBackKeepsNobodyAliveAndDeposesNobody() throws Exception {
+    void aClockThatGoesBackFencesOnlyDeadNodes() throws Exception {
         outlive(1, 2, 3);
         TestDatabase.ageLeases(dataSource, TTL.multipliedBy(-10));
         assertThat(depose(1)).isEmpty();
@@ -179,7 +179,7 @@ class PostgresElectionTest {
     }
 
     @Test
-    void manyNodesThatElectAtOnceDeposeEachOnce() throws Exception {
+    void concurrentElectionsFenceEachNodeOnce() throws Exception {
         for (int id = 4; id <= 12; id++) {
             join(id);
         }
@@ -263,7 +263,7 @@ class PostgresElectionTest {
     }
 
     @Test
-    void operatorsSeeWhoWasDeposedAndWhatWaits() throws Exception {
+    void theViewsShowFencedNodesAndLeaderlessPartitions() throws Exception {
         Wait.result(store.createTopics(topics(1, 1, List.of(1, 2))));
         Wait.result(store.createTopics(topics(1, 1, List.of(1))));
         outlive(2, 3);

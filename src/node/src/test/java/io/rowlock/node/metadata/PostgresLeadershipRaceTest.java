@@ -43,7 +43,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nodes that register, elect, change in-sync replicas and create topics all at once: nobody waits for ever, and every image holds. */
+/**
+ * Registers nodes, elects leaders, changes ISRs and creates topics concurrently. No call may hang, and every image must
+ * satisfy the invariants.
+ */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)
@@ -74,7 +77,7 @@ class PostgresLeadershipRaceTest {
     }
 
     @Test
-    void everyImageHoldsAndNobodyWaitsForEver() throws Exception {
+    void invariantsHoldAndNoCallHangs() throws Exception {
         TestDatabase.empty(dataSource);
         String deadlocks = "SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()";
         String before = TestDatabase.ask(dataSource, deadlocks);

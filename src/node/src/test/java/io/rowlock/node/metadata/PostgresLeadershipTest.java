@@ -21,7 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract of every store that leaders are agreed on in, kept by the one in PostgreSQL. */
+/** Runs the leadership contracts on PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 class PostgresLeadershipTest extends FeatureLevelsContract {

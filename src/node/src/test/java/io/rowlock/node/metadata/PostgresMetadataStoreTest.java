@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 
-/** The contract of every metadata store, kept by the one in PostgreSQL. */
+/** Runs the metadata store contracts on PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract of every store that may be put back to an older state, kept by the one in PostgreSQL. */
+/** Runs the recovery contract on PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
@@ -45,7 +45,7 @@ class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
 
     /** Its lease runs already, and a slow disk may take longer than that. */
     @Test
-    void aRegistrationIsAnsweredBeforeItIsNoted() {
+    void aRegistrationCompletesBeforeItsPositionIsPersisted() {
         List<Long> noted = new ArrayList<>();
         PostgresMetadataStore store = access(new LastSeenMetadata() {
             @Override

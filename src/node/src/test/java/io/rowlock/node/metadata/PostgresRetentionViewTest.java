@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an operator sees of what will be deleted when. */
+/** The view of the data that retention deletes next. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(180)
@@ -67,7 +67,7 @@ class PostgresRetentionViewTest {
     }
 
     @Test
-    void whatIsDueAndWhatIsTooMuchIsSeen() throws Exception {
+    void theViewShowsExpiredAndExcessData() throws Exception {
         Wait.result(metadata.reportRetention(List.of(
                 report(0, 1, TIMESTAMP, true, 5000, 2499),
                 report(1, 1, TIMESTAMP, true, -1, 2500),

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The store in PostgreSQL does what the one in memory does, whatever happens. {@code -Drowlock.store.histories=<n>} goes through
- * more histories, from {@code -Drowlock.store.seed=<n>} on.
+ * Compares the PostgreSQL store with the in-memory store under random calls. {@code -Drowlock.store.histories=<n>} runs
+ * more histories, starting at {@code -Drowlock.store.seed=<n>}.
  */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
@@ -36,7 +36,7 @@ class PostgresStoreModelTest {
 
     @Test
     @Timeout(3_600)
-    void doesWhatTheOneInMemoryDoes() throws Exception {
+    void behavesLikeTheInMemoryStore() throws Exception {
         long first = Long.getLong("rowlock.store.seed", 0);
         int histories = Integer.getInteger("rowlock.store.histories", Tier.choose(4, 16));
         Map<String, Integer> happened = new TreeMap<>();

@@ -24,14 +24,14 @@ class StoreFailuresTest {
     /** A read-only server, a rotated password, an expired certificate, a revoked privilege. */
     @ParameterizedTest
     @ValueSource(strings = {"25006", "28P01", "28000", "42501"})
-    void aServerThatRejectsTheNodeIsAnOutageAndNoDefect(String state) {
+    void aServerThatRejectsTheNodeIsAnOutage(String state) {
         assertThat(translate(new SQLException("rejected", state)))
                 .isInstanceOf(MetadataUnavailableException.class)
                 .hasMessageContaining("rejected");
     }
 
     @Test
-    void aDatabaseThatWasReplacedByAnEmptyOneIsAnOutageWithCures() {
+    void anEmptyDatabaseIsAnOutageWithRemedies() {
         for (String state : new String[] {"42P01", "3F000", "3D000"}) {
             assertThat(translate(new SQLException("does not exist", state)))
                     .isInstanceOf(MetadataUnavailableException.class)
@@ -41,7 +41,7 @@ class StoreFailuresTest {
 
     /** As the pool does it when its own patience ends. */
     @Test
-    void aServerThatDoesNotAnswerNewConnectionsIsAway() throws IOException, InterruptedException {
+    void aConnectionTimeoutIsAnOutage() throws IOException, InterruptedException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String url = "jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/none?loginTimeout=60";
             CompletableFuture<SQLException> refused = new CompletableFuture<>();

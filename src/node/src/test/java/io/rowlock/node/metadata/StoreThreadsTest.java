@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of transactions that fail through no fault of theirs. */
+/** Retries and callbacks for transactions that fail for external reasons. */
 @Timeout(180)
 class StoreThreadsTest {
 
@@ -66,7 +66,7 @@ class StoreThreadsTest {
     }
 
     @Test
-    void aTransactionInWhichTheNodeStoodStillIsRunAgain() throws Exception {
+    void aTransactionIsRetriedAfterTheIdleTimeout() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         try (StoreThreads threads = new StoreThreads("stood-still", 1, 1, 2, () -> {})) {
             int answer = threads.callOnce(() -> {
@@ -88,7 +88,7 @@ class StoreThreadsTest {
 
     /** As when the server's machine is gone: nothing says so but the time that passes, on each connection that the pool keeps. */
     @Test
-    void aServerThatFallsSilentIsToldOf() throws Exception {
+    void aSocketTimeoutTriggersTheCallback() throws Exception {
         AtomicInteger silences = new AtomicInteger();
         try (StoreThreads threads = new StoreThreads("silence", 1, 1, 5, silences::incrementAndGet)) {
             CompletionStage<Boolean> answer = threads.call(() -> {

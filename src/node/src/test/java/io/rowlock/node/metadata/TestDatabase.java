@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/** What tests do to the database behind the store's back. */
+/** Direct access to the database for tests, bypassing the store. */
 public final class TestDatabase {
 
     private TestDatabase() {}

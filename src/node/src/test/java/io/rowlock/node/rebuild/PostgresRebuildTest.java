@@ -190,7 +190,7 @@ class PostgresRebuildTest {
     }
 
     @Test
-    void theHistoryOfANodeThatMissedARestoreIsEndedToo() throws Exception {
+    void theTimelineOfANodeThatMissedARestoreIsEndedToo() throws Exception {
         Inventory behind = node(3, new TimelinePosition(CLUSTER, OTHER, 3, OTHER), null, false, orders(0));
         rebuild(DEFAULTS, ONE, TWO, behind);
         assertThat(TestDatabase.ask(

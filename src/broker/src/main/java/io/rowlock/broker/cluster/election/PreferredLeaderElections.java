@@ -26,11 +26,11 @@ public final class PreferredLeaderElections {
 
     private static final System.Logger LOG = System.getLogger(PreferredLeaderElections.class.getName());
     /** The same limit as in Kafka's controller. */
-    public static final int BATCH_SIZE_MAX = 1_000;
+    static final int BATCH_SIZE_MAX = 1_000;
 
     private static final int JITTER_PERCENT = 10;
     /** The pause after a full batch, so that this node's image can show its result. */
-    public static final Duration NEXT_BATCH_DELAY = Duration.ofSeconds(2);
+    static final Duration NEXT_BATCH_DELAY = Duration.ofSeconds(2);
 
     private final Membership membership;
     private final LeadershipStore store;
@@ -82,7 +82,7 @@ public final class PreferredLeaderElections {
      * Up to {@value #BATCH_SIZE_MAX} partitions whose preferred leader is {@code self}, and that it could lead but does
      * not.
      */
-    public static Set<PartitionId> toElect(MetadataImage image, int self) {
+    static Set<PartitionId> toElect(MetadataImage image, int self) {
         Set<PartitionId> partitions = new HashSet<>();
         for (TopicInfo topic : image.topics()) {
             for (PartitionInfo partition : topic.partitions()) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes whose processes die and stop, and how the others elect leaders; one store, time that a test lets pass. */
+/** Failure detection and elections among nodes that share one store and a manual clock. */
 class FailureDetectorTest {
 
     private static final Duration TTL = ShortLease.TTL;
@@ -233,7 +233,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void theNextInSyncLeadsSoonAfterTheLeaseOfTheDeadRanOut() {
+    void theNextIsrMemberLeadsSoonAfterTheLeaseExpires() {
         int epoch = partition(2).leaderEpoch();
         member(1).die();
         time.advance(TTL.multipliedBy(3).dividedBy(4).minus(Duration.ofMillis(1)));
@@ -246,7 +246,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aNodeThatWasCutOffComesBackByItself() {
+    void aDisconnectedNodeRejoinsByItself() {
         member(1).line.cut = true;
         time.advance(TTL.plus(A_LOOK));
         assertThat(partition(2).leader()).isEqualTo(2);
@@ -261,7 +261,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void nobodyIsDeposedBecauseTheStoreWasAwayForAll() {
+    void aStoreOutageFencesNoNode() {
         members.values().forEach(each -> each.line.cut = true);
         time.advance(Duration.ofMinutes(1));
         members.values().forEach(each -> each.line.cut = false);
@@ -272,7 +272,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void theDeadAreFoundAlsoAfterTheStoreWasAway() {
+    void aDeadNodeIsFencedAfterAStoreOutage() {
         members.values().forEach(each -> each.line.cut = true);
         member(1).die();
         time.advance(Duration.ofMinutes(1));
@@ -283,7 +283,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void twoThatAreRefusedByANodeTheyHadReachedDeposeItAtOnce() {
+    void twoRefusedConnectionsFenceANodeAtOnce() {
         member(2).elections.onConnected(1);
         member(3).elections.onConnected(1);
         member(1).die();
@@ -297,7 +297,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void whoNeverReachedARegistrationSaysNothingAgainstIt() {
+    void aRegistrationThatWasNeverReachedIsNotReported() {
         Member two = member(2);
         two.elections.onConnectionRefused(1);
         assertThat(two.line.testimonies).isZero();
@@ -315,7 +315,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void whoStopsByPlanIsNotTestifiedAgainst() {
+    void aNodeInControlledShutdownIsNotReported() {
         Member two = member(2);
         two.elections.onConnected(1);
         Member one = member(1);
@@ -329,7 +329,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void testimoniesAreGivenNowAndThenHoweverManyConnectionsAreRefused() {
+    void reportsOfRefusedConnectionsAreRateLimited() {
         Member two = member(2);
         two.elections.onConnected(1);
         two.elections.onConnectionRefused(1);
@@ -342,7 +342,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aNodeThatIsAloneAsksNothing() {
+    void aSingleNodeChecksNoLeases() {
         for (int id = 2; id <= 3; id++) {
             member(id).die();
         }
@@ -355,7 +355,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aNodeThatJustStartedDeposesNobody() {
+    void aNodeThatJustStartedFencesNoOther() {
         member(1).die();
         member(2).die();
         member(3).die();

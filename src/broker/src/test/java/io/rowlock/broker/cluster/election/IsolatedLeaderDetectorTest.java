@@ -31,7 +31,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes that keep their leases, of which the first leads; whom each of the others hears is up to the test. */
+/** Three nodes with valid leases, of which node 1 leads. Each test decides which peers respond. */
 class IsolatedLeaderDetectorTest {
 
     private static final Duration ANSWER_PAUSE = IsolatedLeaderDetector.INTERVAL;
@@ -92,7 +92,7 @@ class IsolatedLeaderDetectorTest {
     }
 
     @Test
-    void aLeaderThatNobodyHearsIsGivenALeaseOfTime() {
+    void anUnresponsiveLeaderIsReportedAfterOneLeasePeriod() {
         pass(PATIENCE.minus(IsolatedLeaderDetector.INTERVAL), Set.of(3), Set.of(2));
         assertThat(leader()).isEqualTo(1);
         assertThat(peers(2).needsConnection(1)).isTrue();
@@ -101,7 +101,7 @@ class IsolatedLeaderDetectorTest {
     }
 
     @Test
-    void onlyWhoIsHeardNoMoreIsSilentAndOnlyUntilItIsHeardAgain() {
+    void aLeaderIsSilentOnlyUntilItResponds() {
         pass(PATIENCE.plus(A_LOOK), Set.of(3), Set.of(1, 2));
         assertThat(leader()).isEqualTo(1);
         assertThat(peers(2).isAnySilent()).isTrue();
@@ -117,7 +117,7 @@ class IsolatedLeaderDetectorTest {
 
     /** The store looks through all partitions for each word, and a link may stay cut for days. */
     @Test
-    void whatHasNoConsequenceIsNotRepeatedWithEachLook() {
+    void aReportWithoutEffectIsNotRepeatedInEachCheck() {
         pass(PATIENCE.plus(A_LOOK), Set.of(3), Set.of(1, 2));
         assertThat(said).isPositive();
         said = 0;
@@ -135,14 +135,14 @@ class IsolatedLeaderDetectorTest {
     }
 
     @Test
-    void whoDoesNotHearTheOtherFollowerEitherCannotDoWithoutTheLeader() {
+    void followersThatCannotReachEachOtherMoveNoLeadership() {
         pass(PATIENCE.multipliedBy(3), Set.of(), Set.of());
         assertThat(leader()).isEqualTo(1);
     }
 
     /** Or it would lead again where it hears the others and they do not hear it. */
     @Test
-    void theFormerLeaderIsSilentForAsLongAsItIsNotHeard() {
+    void theFormerLeaderIsReportedUntilItResponds() {
         pass(PATIENCE.plus(A_LOOK), Set.of(3), Set.of(2));
         assertThat(leader()).isEqualTo(2);
         assertThat(bringBack()).isEqualTo(ElectionOutcome.PREFERRED_NOT_AVAILABLE);

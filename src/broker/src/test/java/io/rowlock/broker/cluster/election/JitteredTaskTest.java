@@ -19,7 +19,7 @@ class JitteredTaskTest {
 
     /** Of all nodes it would be this one that elects nobody any more, and nobody would see that. */
     @Test
-    void goesOnWhateverIsThrown() {
+    void continuesAfterAnyException() {
         JitteredTask recurring = new JitteredTask(
                 () -> INTERVAL,
                 0,

@@ -50,7 +50,7 @@ class LeaderlessReporterTest {
     }
 
     @Test
-    void logsEachCauseWithItsCure() {
+    void logsEachCauseWithItsRemedy() {
         show(List.of(
                 partition(0, 1, 1),
                 partition(1, NO_LEADER, 2),

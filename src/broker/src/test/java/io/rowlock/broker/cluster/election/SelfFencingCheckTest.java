@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Node 1 and one other. */
+/** Checks node 1 in a cluster of 2 nodes. */
 class SelfFencingCheckTest {
 
     private static final Duration TTL = ShortLease.TTL;
@@ -65,7 +65,7 @@ class SelfFencingCheckTest {
 
     /** It has given up what it had, and others serve that. */
     @Test
-    void whoHeardThatItWasDeposedIsCutOffUntilItIsAMemberAgain() {
+    void aFencedNodeCountsAsFencedUntilItRegistersAgain() {
         Wait.result(cluster.register(node(2, new UUID(2, 2))));
         deposeWithoutAWayBack();
         assertThat(verdicts.mayBeFenced()).isTrue();
@@ -77,7 +77,7 @@ class SelfFencingCheckTest {
     }
 
     @Test
-    void nobodyTakesThePlaceOfWhoIsAlone() {
+    void aSingleNodeNeverCountsAsFenced() {
         deposeWithoutAWayBack();
         time.advance(TTL.multipliedBy(10));
         assertThat(verdicts.mayBeFenced()).isFalse();

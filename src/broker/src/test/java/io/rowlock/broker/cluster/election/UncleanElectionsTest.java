@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Which partitions a node asks for that nobody in sync can lead; what comes of it is in the tests of whole brokers. */
+/** The partitions for which a node requests an unclean election. The broker tests cover the result. */
 class UncleanElectionsTest {
 
     private static final String SETTING = "unclean.leader.election.enable";
@@ -60,7 +60,7 @@ class UncleanElectionsTest {
     }
 
     @Test
-    void theFirstReplicaThatCanBeServedAsksForWhatHasNoLeader() {
+    void theFirstOnlineReplicaRequestsTheElection() {
         MetadataImage image = image(Map.of(SETTING, "true"));
         assertThat(UncleanElections.toElect(image, BrokerSettings.DEFAULTS, 2, Set.of()))
                 .containsExactly(new PartitionId(TOPIC, 0));
@@ -71,7 +71,7 @@ class UncleanElectionsTest {
     }
 
     @Test
-    void nobodyAsksWhereTheTopicOrElseTheNodeDoesNotAllowIt() {
+    void noElectionIsRequestedUnlessTheConfigAllowsIt() {
         assertThat(UncleanElections.toElect(image(Map.of()), BrokerSettings.DEFAULTS, 2, Set.of()))
                 .isEmpty();
         assertThat(UncleanElections.toElect(image(Map.of()), ENABLED, 2, Set.of()))
@@ -82,7 +82,7 @@ class UncleanElectionsTest {
 
     /** It may have next to nothing, and whoever has everything would cut its log to that. */
     @Test
-    void nobodyAsksForAReplicaThatIsOnlyBeingAdded() {
+    void aReplicaThatIsBeingAddedRequestsNoElection() {
         int nobody = PartitionInfo.NO_LEADER;
         PartitionInfo moving = new PartitionInfo(0, nobody, 1, 1, List.of(1), List.of(1))
                 .withReplicas(nobody, List.of(2, 1), List.of(1), List.of(2), List.of(1));
@@ -93,7 +93,7 @@ class UncleanElectionsTest {
 
     /** Node 2 hears late that the store counts it as offline in all but one of them, which comes last. */
     @Test
-    void thoseThatWaitKeepNoOtherFromBeingElected() {
+    void partitionsWithoutACandidateDoNotStarveOthers() {
         ManualTime time = new ManualTime();
         InMemoryMetadataStore store = new InMemoryMetadataStore(time, new FixedRandom());
         Membership member = new Membership(

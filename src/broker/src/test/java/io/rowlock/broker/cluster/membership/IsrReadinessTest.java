@@ -45,7 +45,7 @@ class IsrReadinessTest {
     }
 
     @Test
-    void nothingCountsAnyMoreOnceItHasCaughtUp() {
+    void staysReadyOnceItHasCaughtUp() {
         show(NodeState.ACTIVE, led(OTHER, OTHER));
         assertThat(catchingUp.notReadyReason()).contains("orders-0, which node 2 leads");
         show(NodeState.ACTIVE, led(OTHER, OTHER, SELF));
@@ -55,7 +55,7 @@ class IsrReadinessTest {
     }
 
     @Test
-    void aNewRegistrationBeginsAnewAndAnOldImageSaysNothingOfIt() {
+    void aNewRegistrationResetsReadinessAndIgnoresOlderImages() {
         show(NodeState.ACTIVE, led(OTHER, OTHER, SELF));
         assertThat(catchingUp.notReadyReason()).isNull();
         registration++;
@@ -65,7 +65,7 @@ class IsrReadinessTest {
     }
 
     @Test
-    void nobodyWaitsForWhoIsDown() {
+    void ignoresPartitionsWhoseLeaderIsDown() {
         show(NodeState.FENCED, led(OTHER, OTHER));
         assertThat(catchingUp.notReadyReason()).isNull();
         registration++;
@@ -75,7 +75,7 @@ class IsrReadinessTest {
 
     /** Or a broken disk would keep all else that the node has from clients, also after a restart. */
     @Test
-    void nobodyWaitsForAReplicaThatIsOffline() {
+    void ignoresOfflineReplicas() {
         show(NodeState.ACTIVE, led(OTHER, OTHER));
         assertThat(catchingUp.notReadyReason()).contains("orders-0");
         offline.add(new PartitionId(TOPIC, 0));
@@ -83,7 +83,7 @@ class IsrReadinessTest {
     }
 
     @Test
-    void whatAReassignmentBringsDoesNotCount() {
+    void ignoresReplicasThatAReassignmentAdds() {
         show(
                 NodeState.ACTIVE,
                 led(OTHER, OTHER).withReplicas(OTHER, List.of(SELF, OTHER), List.of(OTHER), List.of(SELF), List.of()));

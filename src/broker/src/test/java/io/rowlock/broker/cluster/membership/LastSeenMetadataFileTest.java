@@ -44,7 +44,7 @@ class LastSeenMetadataFileTest {
     }
 
     @Test
-    void theNextProcessRemembersItWithTheNodesThatHadReplicas() throws IOException {
+    void theNextProcessReadsThePositionAndTheNodesWithReplicas() throws IOException {
         sees(3, List.of(1, 2), List.of(2));
         start();
         assertThat(seen.latest()).isEqualTo(mark(3));
@@ -67,7 +67,7 @@ class LastSeenMetadataFileTest {
     }
 
     @Test
-    void nodesAreForgottenOnlyOnceSomebodyIsInSyncEverywhere() throws IOException {
+    void nodesAreRemovedOnlyWhenNoIsrIsEmpty() throws IOException {
         sees(3, List.of(1, 2), List.of(2));
         sees(4, List.of(3), List.of());
         start();

@@ -89,7 +89,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void goesOnAfterAnErrorOfThisMachine() {
+    void continuesAfterALocalError() {
         store.breakOnce();
         time.advance(TTL.dividedBy(4));
         time.advance(TTL.multipliedBy(10));
@@ -107,7 +107,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void goesOnThroughAnOutageThatIsToldOnceAtItsBeginningAndEnd() {
+    void reportsTheStartAndEndOfAnOutageOnce() {
         store.cut();
         time.advance(TTL.multipliedBy(20));
         assertThat(heard).containsExactly("lapsed");
@@ -119,7 +119,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void aShortOutageIsNoLapse() {
+    void aShortOutageDoesNotExpireTheLease() {
         store.cut();
         time.advance(TTL.dividedBy(4).multipliedBy(3).minus(NANO));
         store.heal();
@@ -129,7 +129,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void measuresFromBeforeItAskedAndAsksOneAtATime() {
+    void measuresFromBeforeTheRequestAndSendsOneAtATime() {
         store.hold();
         time.advance(TTL.dividedBy(4)); // asked at a quarter, answered at three
         time.advance(TTL.dividedBy(2));
@@ -144,7 +144,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void anAnswerThatTookLongerThanTheLeaseConfirmsNothing() {
+    void aResponseSlowerThanTheLeaseConfirmsNothing() {
         store.hold();
         time.advance(TTL.multipliedBy(3));
         store.release();
@@ -153,7 +153,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void isDeposedByTheNextRegistrationOnceAndForAll() {
+    void endsForGoodAtTheNextRegistration() {
         Wait.result(cluster.register(node(1, DIRECTORY)));
         time.advance(TTL.multipliedBy(3));
         assertThat(heard).containsExactly("deposed: REPLACED");
@@ -163,7 +163,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void isDeposedAlsoAfterAnOutage() {
+    void endsAfterAnOutageToo() {
         store.cut();
         time.advance(TTL.multipliedBy(2));
         Wait.result(cluster.register(node(1, new UUID(2, 2))));
@@ -173,7 +173,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void asksNothingAfterItWasClosed() {
+    void stopsRenewingWhenClosed() {
         keeper.close();
         time.advance(TTL.multipliedBy(3));
         assertThat(store.questions).isZero();
@@ -198,7 +198,7 @@ class LeaseRenewerTest {
     }
 
     @Test
-    void isNotSteadyWhileAndAfterAnAnswerTakesLong() {
+    void isNotSteadyDuringAndAfterASlowRenewal() {
         time.advance(TTL);
         store.hold();
         time.advance(TTL.dividedBy(2));

@@ -135,7 +135,7 @@ class MembershipTest {
     }
 
     @Test
-    void aLapseIsDescribedWithItsDurationAndCause() {
+    void anExpiryIsDescribedWithItsDurationAndCause() {
         assertThat(member.describeExpiry()).isNull();
         line.rejectsRenewals = true;
         time.advance(TTL.plusSeconds(40));
@@ -146,7 +146,7 @@ class MembershipTest {
     }
 
     @Test
-    void registersAnewWhenItWasDeposed() {
+    void registersAgainAfterFencing() {
         long first = member.brokerEpoch();
         depose();
         nextRenewal();
@@ -160,7 +160,7 @@ class MembershipTest {
     }
 
     @Test
-    void doesNotComeBackWhenItIsDeposedInTheMiddleOfItsStop() {
+    void doesNotRejoinIfFencedDuringControlledShutdown() {
         long first = member.brokerEpoch();
         member.beginShutdown();
         nextRenewal();
@@ -175,7 +175,7 @@ class MembershipTest {
     }
 
     @Test
-    void keepsTheNewLeaseAsItKeptTheFirst() {
+    void renewsTheLeaseOfTheNewRegistration() {
         depose();
         nextRenewal();
         long second = member.brokerEpoch();
@@ -186,7 +186,7 @@ class MembershipTest {
     }
 
     @Test
-    void isNotSteadyBeforeItWasAMemberAgainForAWholeLease() {
+    void isNotSteadyForOneLeaseAfterRejoining() {
         time.advance(TTL.multipliedBy(2));
         assertThat(member.isSteady()).isTrue();
         depose();
@@ -199,7 +199,7 @@ class MembershipTest {
     }
 
     @Test
-    void triesUntilTheStoreTakesTheRegistration() {
+    void retriesUntilTheRegistrationSucceeds() {
         depose();
         line.cut = true;
         nextRenewal();
@@ -217,7 +217,7 @@ class MembershipTest {
     }
 
     @Test
-    void takesItsIdOnceMoreWhenItDidNotHearThatItHasIt() {
+    void registersAgainAfterALostResponse() {
         depose();
         line.losesAnswers = true;
         nextRenewal();
@@ -270,7 +270,7 @@ class MembershipTest {
     }
 
     @Test
-    void doesNotComeBackOnceItIsClosed() {
+    void doesNotRejoinOnceClosed() {
         depose();
         line.cut = true;
         nextRenewal();
@@ -284,7 +284,7 @@ class MembershipTest {
     }
 
     @Test
-    void givesBackTheLeaseOfItsLatestRegistration() {
+    void releasesTheLeaseOfItsLatestRegistration() {
         depose();
         nextRenewal();
         Wait.result(member.leave());
@@ -294,7 +294,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoAsksAgainBeforeTheAnswerRegistersOnce() {
+    void concurrentJoinsRegisterOnce() {
         Membership slow = new Membership(line, time, time, node(2, DIRECTORY), new Recorder());
         int before = line.registrations;
         line.holdsAnswers = true;
@@ -315,7 +315,7 @@ class MembershipTest {
     }
 
     @Test
-    void whatMayBeLostIsSaidOnce() {
+    void possibleDataLossIsReportedOnlyInTheFirstRegistration() {
         Set<UUID> topics = Set.of(new UUID(5, 5));
         NodeRegistration node =
                 new NodeRegistration(2, DIRECTORY, null, Map.of(), TTL).with(DirectoryState.mayLack(false, topics));
@@ -335,7 +335,7 @@ class MembershipTest {
     }
 
     @Test
-    void aDirectoryThatIsAnOlderCopyOfItselfMayLackWhatCameSince() throws IOException {
+    void anOlderCopyOfTheDirectoryMayLackRecords() throws IOException {
         SimDisk disk = new SimDisk(1);
         Wait.result(process(disk).join());
         SimDisk copy = disk.copy(2);
@@ -354,7 +354,7 @@ class MembershipTest {
 
     /** Whether the store has heard of it is not known to whoever comes next. */
     @Test
-    void anOlderCopyIsOneUntilItsRegistrationIsAnswered() throws IOException {
+    void anOlderCopyStaysMarkedUntilItsRegistrationIsConfirmed() throws IOException {
         SimDisk disk = new SimDisk(1);
         Wait.result(process(disk).join());
         SimDisk copy = disk.copy(2);
@@ -412,7 +412,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoDiedWhileItRegisteredHasEverything() throws IOException {
+    void aCrashDuringRegistrationLeavesTheDirectoryIntact() throws IOException {
         SimDisk disk = new SimDisk(1);
         Wait.result(process(disk).join());
         line.losesAnswers = true;
@@ -424,7 +424,7 @@ class MembershipTest {
 
     /** Where a disk takes longer than a lease, the others would take the node for dead each time that it registers. */
     @Test
-    void theLeaseIsKeptWhileTheDiskTakesItsTime() throws IOException {
+    void aSlowDiskDoesNotDelayRenewals() throws IOException {
         SimDisk disk = new SimDisk(1);
         Disk slow = (Disk) Proxy.newProxyInstance(
                 Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Who leads what node 1 leads, when others say that they do not hear it. */
+/** The leader choice when followers report that node 1 does not respond. */
 class LeaderIsolationTest {
 
     private static final Set<Integer> NOBODY = Set.of();
@@ -33,7 +33,7 @@ class LeaderIsolationTest {
     }
 
     @Test
-    void thoseWhoHearEachOtherGoOnWithoutIt() {
+    void connectedFollowersTakeOver() {
         PartitionInfo p = led(2, List.of(1, 2, 3), List.of(1, 2, 3));
         PartitionInfo next = relieve(p, Map.of(2, Set.of(3), 3, Set.of(2)));
         assertLeads(next, 2, 2, 3);
@@ -43,7 +43,7 @@ class LeaderIsolationTest {
     }
 
     @Test
-    void whereNoWitnessHearsAnotherNothingHasToBeLookedAt() {
+    void unconnectedReportersNeedNoPartitionScan() {
         assertThat(new LeaderIsolation(1, Map.of(2, Set.of(2, 3, 4))).anyReportersConnected())
                 .isFalse();
         assertThat(new LeaderIsolation(1, Map.of(2, Set.of(4), 3, Set.of(4))).anyReportersConnected())
@@ -53,14 +53,14 @@ class LeaderIsolationTest {
     }
 
     @Test
-    void whoIsNotHeardByTheOthersDoesNotLead() {
+    void aReplicaThatOthersCannotReachDoesNotLead() {
         PartitionInfo p = led(2, List.of(1, 2, 3), List.of(1, 2, 3));
         assertLeads(relieve(p, Map.of(2, Set.of(3), 3, NOBODY)), 3, 2, 3);
         assertStays(p, Map.of(2, NOBODY, 3, NOBODY));
     }
 
     @Test
-    void whereEnoughFollowItOrNobodyElseHasMoreNothingChanges() {
+    void nothingMovesIfTheLeaderHasEnoughFollowersOrNoReplicaHasMore() {
         PartitionInfo three = led(2, List.of(1, 2, 3), List.of(1, 2, 3));
         assertStays(three, Map.of(2, Set.of(3)));
         assertStays(led(2, List.of(1, 2), List.of(1, 2)), Map.of(2, Set.of(3)));
@@ -70,7 +70,7 @@ class LeaderIsolationTest {
     }
 
     @Test
-    void whoLeftWhenTooFewWereInSyncHasEverythingToo() {
+    void anElrMemberCanTakeOver() {
         PartitionInfo p = led(2, List.of(1, 2, 3), List.of(1));
         PartitionInfo next = relieve(p, Map.of(2, Set.of(3), 3, Set.of(2)));
         assertLeads(next, 2, 2);
@@ -79,12 +79,12 @@ class LeaderIsolationTest {
 
     /** It acknowledges alone by then. */
     @Test
-    void whoMayLackSomethingDoesNotLead() {
+    void aReplicaThatMayLackRecordsDoesNotLead() {
         assertStays(led(1, List.of(1, 2, 3), List.of(1)), Map.of(2, Set.of(3), 3, Set.of(2)));
     }
 
     @Test
-    void whatIsOfflineDoesNotLead() {
+    void anOfflineReplicaDoesNotLead() {
         PartitionInfo p = led(2, List.of(1, 2, 3), List.of(1, 2, 3));
         PartitionInfo offline =
                 p.withOffline(List.of(2), p.partitionEpoch() + 1).withIsr(List.of(1, 3));
@@ -92,7 +92,7 @@ class LeaderIsolationTest {
     }
 
     @Test
-    void whatOthersLeadStays() {
+    void partitionsOfOtherLeadersAreUnchanged() {
         PartitionInfo p = led(2, List.of(1, 2, 3), List.of(1, 2, 3)).withLeader(2, List.of(2));
         assertStays(p, Map.of(2, Set.of(3), 3, Set.of(2)));
     }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link MetadataStore} promises of partitions that are added to topics, beside the rest of the contract. */
+/** The {@link MetadataStore} contract for adding partitions. */
 public abstract class AddedPartitionsContract extends ConfigChangesContract {
 
     private TopicInfo current(UUID id) {
@@ -22,7 +22,7 @@ public abstract class AddedPartitionsContract extends ConfigChangesContract {
     }
 
     @Test
-    void addedPartitionsComeBehindThoseThatAreThere() {
+    void addedPartitionsFollowTheExistingOnes() {
         NewTopic topic = topic("t", List.of(List.of(1), List.of(2)));
         created(topic);
         registered(node(2, new UUID(1, 1)));
@@ -73,7 +73,7 @@ public abstract class AddedPartitionsContract extends ConfigChangesContract {
     }
 
     @Test
-    void ofManyThatAddAtOnceOneDoes() throws Exception {
+    void oneOfManyConcurrentAdditionsSucceeds() throws Exception {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
         List<AddPartitionsResult> results = race(

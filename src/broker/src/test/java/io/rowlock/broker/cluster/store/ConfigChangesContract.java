@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link MetadataStore} promises of settings, beside the rest of the contract. */
+/** The {@link MetadataStore} contract for config changes. */
 public abstract class ConfigChangesContract extends MetadataStoreContract {
 
     private static final ConfigResource ALL = new ConfigResource.AllNodes();
@@ -53,7 +53,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     @Test
-    void aTopicsSettingsBecomeWhatTheChangeSays() {
+    void aChangeReplacesTheTopicsConfigs() {
         created(new NewTopic(
                 new UUID(3, 3),
                 "t",
@@ -71,7 +71,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     @Test
-    void brokersSettingsAreToldWholeToThoseWhoFollow() {
+    void aDeltaHasAllBrokerConfigs() {
         long version = image().version();
         assertThat(alter(
                         become(ALL, Map.of("log.retention.ms", "5")),
@@ -95,7 +95,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     @Test
-    void everyNodeIdThereCanBeHasSettingsOfItsOwn() {
+    void everyValidNodeIdCanHaveConfigs() {
         Map<String, String> configs = Map.of("max.connections", "9");
         for (int id : new int[] {0, 999_999_999, 1_000_000_000, Integer.MAX_VALUE}) {
             alter(become(new ConfigResource.Node(id), configs));
@@ -105,7 +105,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
 
     /** Files are removed only of what is told as deleted. */
     @Test
-    void aDeletionIsToldBesideAChangeOfMoreTopicsThanAreListed() {
+    void aDeletionIsListedBesideAChangeOfTooManyTopics() {
         NewTopic gone = new NewTopic(new UUID(3, 3), "gone", false, List.of(List.of(1)), Map.of());
         List<NewTopic> many = IntStream.range(0, 1_001)
                 .mapToObj(i -> new NewTopic(new UUID(4, i), "t" + i, false, List.of(List.of(1)), Map.of()))
@@ -125,7 +125,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     @Test
-    void whatChangesNothingMakesNoVersion() {
+    void aChangeWithoutEffectCreatesNoVersion() {
         created(topic("t", List.of(List.of(1))));
         alter(become(ALL, Map.of("log.retention.ms", "5")));
         long version = image().version();
@@ -135,7 +135,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     @Test
-    void eachChangeIsForItself() {
+    void changesAreIndependent() {
         created(topic("a.b", List.of(List.of(1))));
         long version = image().version();
         Decision.Reject refusal = new Decision.Reject(ErrorCode.INVALID_CONFIG, "no");
@@ -174,7 +174,7 @@ public abstract class ConfigChangesContract extends MetadataStoreContract {
     }
 
     @Test
-    void noChangeThatIsMadeBesideAnotherIsLost() throws Exception {
+    void concurrentChangesAreNotLost() throws Exception {
         created(topic("t", List.of(List.of(1))));
         race(
                 12,

@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The promises of every store about data directories that leave, return, or lack logs. */
+/** The store contract for data directories that leave, return or lack logs. */
 public abstract class DirectoryContract extends LeaderIsolationContract {
 
     private static final int NONE = PartitionInfo.NO_LEADER;

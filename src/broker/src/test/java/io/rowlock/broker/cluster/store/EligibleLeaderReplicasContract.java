@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LeadershipStore} promises of replicas that left while the high watermark stood still (KIP-966). */
+/** The {@link LeadershipStore} contract for eligible leader replicas (KIP-966). */
 public abstract class EligibleLeaderReplicasContract extends ReassignmentContract {
 
     private static final int NONE = PartitionInfo.NO_LEADER;
@@ -46,7 +46,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void whoHasEverythingLeadsWhereNobodyInSyncCan() {
+    void anElrMemberLeadsIfNoIsrMemberCan() {
         PartitionId id = withStandby();
         stop(1);
         assertIs(now(id), 2, 1, 2);
@@ -58,7 +58,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void whoComesBackLeadsIfItWasOnStandby() {
+    void aReturningElrMemberLeads() {
         PartitionId id = withStandby();
         stop(2);
         assertThat(standby(id)).containsExactly(2);
@@ -72,7 +72,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void nodesThatLeaveTheClusterStandBy() {
+    void nodesThatLeaveTheClusterJoinTheElr() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         alter(1, 3, id, 1, 2, 3);
@@ -91,7 +91,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void whoMayLackSomethingDoesNotStandBy() {
+    void aReplicaThatMayLackRecordsIsNotInTheElr() {
         PartitionId id = withStandby();
         register(registration(2, new UUID(2, 2), true));
         assertThat(standby(id)).isEmpty();
@@ -102,7 +102,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void anotherLeadsAtOnceWhereTheOnlyOneInSyncMayLackSomething() {
+    void anElrMemberLeadsAtOnceIfTheLastIsrMemberMayLackRecords() {
         PartitionId id = withStandby();
         register(registration(1, new UUID(1, 1), true));
         assertIs(now(id), 2, 1, 2);
@@ -110,7 +110,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void aLeaderThatIsToDoWithFewerLetsGoOfThem() {
+    void loweringTheMinimumIsrClearsTheElr() {
         PartitionId id = withStandby();
         alter(1, 1, id, 1);
         assertThat(standby(id)).isEmpty();
@@ -119,7 +119,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void whoLacksWhatIsLostStandsByNoLonger() {
+    void anUncleanElectionClearsTheElr() {
         PartitionId id = withStandby();
         stop(2);
         stop(1);
@@ -129,7 +129,7 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
     }
 
     @Test
-    void noReplicaThatCannotBeServedLeadsFromStandby() {
+    void anOfflineElrMemberDoesNotLead() {
         PartitionId id = withStandby();
         Wait.result(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));
         stop(1);

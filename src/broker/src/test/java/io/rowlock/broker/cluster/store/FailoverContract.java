@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LeadershipStore} promises of nodes that fail and come back. */
+/** The {@link LeadershipStore} contract for nodes that fail and return. */
 public abstract class FailoverContract extends OfflineReplicasContract {
 
     private static final Duration HALF = TTL.dividedBy(2);
@@ -54,7 +54,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     // Leases that ran out
 
     @Test
-    void whatALapsedNodeLedGoesToTheNextInSync() {
+    void theNextIsrMemberReplacesAnExpiredLeader() {
         join(1, 2, 3);
         PartitionId first = create(1, 2, 3);
         PartitionId second = create(1, 3, 2);
@@ -77,7 +77,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aFollowerThatKnowsTheVersionBeforeHearsOfAnElection() {
+    void theDeltaFromThePreviousVersionContainsTheElection() {
         join(1, 2);
         UUID topic = create(List.of(List.of(1, 2), List.of(2), List.of(1, 2)));
         outlive(2);
@@ -93,7 +93,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aLeaseRunsOutToTheLastOfItsTime() {
+    void aLeaseLastsItsWholePeriod() {
         join(1, 2);
         outlive(1, 2);
         elapse(TTL.dividedBy(3));
@@ -108,7 +108,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void nobodyIsDeposedBecauseTheStoreStoodStill() {
+    void aStallOfTheStoreFencesNoNode() {
         join(1, 2, 3);
         PartitionId id = create(2, 1);
         outlive(1, 2, 3);
@@ -127,7 +127,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void norBecauseItStoodStillForLessThanALease() {
+    void aStallShorterThanALeaseFencesNoNode() {
         join(1, 2);
         outlive(1, 2);
         elapse(TTL.dividedBy(4));
@@ -152,7 +152,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aNodeThatJustRegisteredDeposesNobodyForAWholeLease() {
+    void aNewlyRegisteredNodeFencesNoOtherForOneLease() {
         join(1, 2);
         outlive(1);
         join(1);
@@ -167,7 +167,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whereEveryNodeRestartsThoseThatDoNotComeAreDeposedALeaseLater() {
+    void afterAFullRestartMissingNodesAreFencedOneLeaseLater() {
         join(1, 2, 3);
         PartitionId id = create(3, 2, 1);
         elapse(TTL.multipliedBy(3));
@@ -180,7 +180,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whereNobodyCanLeadTheInSyncReplicasStay() {
+    void theIsrStaysIfNoReplicaCanLead() {
         join(1, 2, 3);
         PartitionId both = create(1, 2);
         PartitionId follower = create(3, 1);
@@ -199,7 +199,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whoComesBackKeepsThoseInSyncThatCameBackBefore() {
+    void aReturningLeaderRetainsIsrMembersThatReturnedEarlier() {
         join(1, 2, 3, 4);
         PartitionId id = create(1, 2, 3);
         PartitionId other = create(2, 3);
@@ -211,7 +211,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aNodeThatIsAboutToStopLeadsOnButNothingNew() {
+    void aStoppingNodeStillLeadsButGetsNoNewLeadership() {
         join(1, 2, 3);
         PartitionId led = create(1);
         PartitionId shared = create(2, 1);
@@ -230,7 +230,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void onlyALiveRegistrationDeposes() {
+    void onlyALiveRegistrationFences() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         long before = epoch(2);
@@ -249,7 +249,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aDeposedLeaderChangesNothingAndComesBackAsAFollower() {
+    void aFencedLeaderChangesNothingAndReturnsAsAFollower() {
         join(1, 2);
         PartitionId id = create(1, 2);
         IsrChange late = change(id, 1);
@@ -266,7 +266,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aDeposedNodeHoldsItsIdNoLonger() {
+    void aFencedNodeLosesItsId() {
         join(1, 2, 3);
         testify(2, 1);
         assertThat(testifyWith(2, 3, 1)).isTrue();
@@ -290,7 +290,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void twoWitnessesDepose() {
+    void twoReportsFenceANode() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         assertThat(testify(2, 1)).isFalse();
@@ -307,7 +307,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aRenewalVoidsWhatWasSaidBefore() {
+    void aRenewalVoidsEarlierReports() {
         join(1, 2, 3);
         testify(2, 1);
         assertThat(renew(1)).isEqualTo(LeaseRenewal.CONFIRMED);
@@ -316,7 +316,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whatAWitnessSaidCountsForAWhile() {
+    void aReportExpires() {
         join(1, 2, 3);
         testify(2, 1);
         elapse(LeadershipStore.PEER_REPORT_TTL.plusMillis(1));
@@ -328,7 +328,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void onlyLiveNodesAreWitnesses() {
+    void onlyReportsOfLiveNodesCount() {
         join(1, 2, 3);
         testify(2, 1);
         // Who is accused says nothing, nor does a former registration, nor one that does not live.
@@ -346,7 +346,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whoDoesNotLiveIsNoWitness() {
+    void aReportStopsCountingWhenItsReporterIsNotLive() {
         join(1, 2);
         elapse(TTL.minusSeconds(2));
         join(3, 4);
@@ -359,7 +359,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void testimoniesAreAboutARegistration() {
+    void aReportAppliesToOneRegistration() {
         join(1, 2, 3);
         long before = epoch(1);
         testify(2, 1);
@@ -375,7 +375,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void aStopByPlanIsNoDeposition() {
+    void aControlledShutdownIsNotFencing() {
         join(1, 2, 3);
         testify(2, 1);
         Wait.result(store().releaseLease(1, epoch(1)));
@@ -403,7 +403,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void anotherDirectoryLeavesAlsoWhatNobodyLeads() {
+    void anotherDirectoryLeavesTheIsrOfLeaderlessPartitionsToo() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         outlive(3);
@@ -417,7 +417,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void anUncleanRestartLeavesWhereverSomebodyElseIsInSync() {
+    void anUncleanRestartLeavesEachIsrThatHasAnotherMember() {
         join(1, 2);
         PartitionId led = create(1, 2);
         PartitionId followed = create(2, 1);
@@ -436,7 +436,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void anUncleanRestartConcernsOnlyTheTopicsThatMayLackSomething() {
+    void anUncleanRestartAffectsOnlyTopicsThatMayLackRecords() {
         join(1, 2, 3);
         PartitionId led = create(1, 2);
         PartitionId followed = create(2, 1);
@@ -466,7 +466,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whatMayLackNothingIsLedAgainWhereNobodyLeads() {
+    void aLeaderlessPartitionOfAnIntactTopicIsLedAgain() {
         join(1, 2, 3);
         PartitionId lacking = create(1, 2);
         PartitionId whole = create(1, 2);
@@ -494,7 +494,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whatWasMendedByHandLeadsNobodyWhoHasEverything() {
+    void aRepairedReplicaDoesNotLeadAheadOfACompleteOne() {
         PartitionId id = ledByWhoCameBackFirst();
         report(2, id, ReplicaCondition.FAILED);
         assertIs(now(id), NONE, 3, 1);
@@ -506,7 +506,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whatOnlyLackedRoomLeadsOnceItHasSome() {
+    void aReplicaOnAFullDiskLeadsOnceThereIsSpace() {
         PartitionId id = ledByWhoCameBackFirst();
         report(2, id, ReplicaCondition.DISK_FULL);
         assertIs(now(id), NONE, 3, 2);
@@ -519,7 +519,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
 
     /** From then on it may acknowledge what nobody else has. */
     @Test
-    void whoeverLeadsAndSaysSoHasNobodyStandBy() {
+    void theFirstIsrChangeOfAReturnedLeaderClearsTheElr() {
         PartitionId id = ledByWhoCameBackFirst();
         alter(2, change(id, 2));
         report(2, id, ReplicaCondition.FAILED);
@@ -527,7 +527,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void theOnlyOneInSyncWaitsForAnOperatorAfterAnUncleanRestart() {
+    void theLastIsrMemberNeedsAnUncleanElectionAfterAnUncleanRestart() {
         join(1, 2, 3);
         PartitionId id = create(2, 3, 1);
         alter(2, change(id, 2));
@@ -550,7 +550,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void theOperatorGetsTheReplicaThatWasInSyncLast() {
+    void anUncleanElectionPrefersTheLastIsrMember() {
         join(1, 2, 3);
         PartitionId kept = create(2, 3, 1);
         PartitionId lost = create(2, 3, 1);
@@ -572,7 +572,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     }
 
     @Test
-    void whoReturnsToALeaderlessPartitionUncleanlyGetsItNot() {
+    void anUncleanRestartDoesNotLeadALeaderlessPartition() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         outlive(3);

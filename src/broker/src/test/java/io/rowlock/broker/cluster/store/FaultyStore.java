@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** A real store behind a line that a test cuts, or holds so that answers come late. */
+/** Wraps a store, so that a test can fail its calls or delay its responses. */
 public final class FaultyStore extends ForwardingStore {
 
     private final List<Runnable> held = new ArrayList<>();

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Hands every call on; tests override what they disturb. */
+/** Delegates every call. Tests override the calls that they disturb. */
 public abstract class ForwardingStore implements MetadataStore {
 
     public final MetadataStore store;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LeadershipStore} promises where a leader keeps its lease and its followers do not hear it. */
+/** The {@link LeadershipStore} contract for a leader that renews its lease but does not respond to its followers. */
 public abstract class LeaderIsolationContract extends EligibleLeaderReplicasContract {
 
     private int say(int witness, int silent, Integer... heard) {
@@ -32,7 +32,7 @@ public abstract class LeaderIsolationContract extends EligibleLeaderReplicasCont
     }
 
     @Test
-    void itsFollowersLeadOnceEnoughOfThemSaySo() {
+    void followersTakeOverOnceEnoughOfThemReport() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         PartitionId alone = create(1);
@@ -50,7 +50,7 @@ public abstract class LeaderIsolationContract extends EligibleLeaderReplicasCont
     }
 
     @Test
-    void itLeadsAgainOnceNobodySaysSoAnyMore() {
+    void theLeadershipCanReturnOnceTheReportsExpire() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         say(2, 1, 3);
@@ -67,7 +67,7 @@ public abstract class LeaderIsolationContract extends EligibleLeaderReplicasCont
     }
 
     @Test
-    void whatWasSaidLongAgoOrOfOrByAnotherRegistrationDoesNotCount() {
+    void oldReportsAndThoseOfOtherRegistrationsDoNotCount() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         say(2, 1, 3);
@@ -89,7 +89,7 @@ public abstract class LeaderIsolationContract extends EligibleLeaderReplicasCont
     }
 
     @Test
-    void aWitnessThatStopsOrWhoseLeaseRanOutIsNotHeard() {
+    void aStoppingOrExpiredReporterIsIgnored() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         Wait.result(leadership().beginControlledShutdown(3, epoch(3)));
@@ -106,7 +106,7 @@ public abstract class LeaderIsolationContract extends EligibleLeaderReplicasCont
     }
 
     @Test
-    void whatAReplicaCannotServeItDoesNotLeadForThat() {
+    void anOfflineReplicaDoesNotTakeOver() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         Wait.result(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What every {@link LeadershipStore} promises to leaders and operators. An implementation's test extends it and gives each test an
- * empty cluster.
+ * The {@link LeadershipStore} contract for ISR changes, requested elections and controlled shutdown. A store's test
+ * extends it and gives each test an empty cluster.
  */
 @Timeout(180)
 public abstract class LeadershipContract {
@@ -131,7 +131,7 @@ public abstract class LeadershipContract {
     // In-sync replicas
 
     @Test
-    void aLeaderTakesReplicasOutAndIn() {
+    void aLeaderShrinksAndExpandsTheIsr() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         MetadataImage followed = image();
@@ -149,7 +149,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void aChangeOfOnePartitionBringsNoOthers() {
+    void theDeltaOfAnIsrChangeHasOnlyThatPartition() {
         join(1, 2);
         UUID topic = create(List.of(List.of(1, 2), List.of(1, 2), List.of(1, 2)));
         long version = image().version();
@@ -160,7 +160,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void onlyTheLeaderUnderItsEpochsChanges() {
+    void onlyTheLeaderWithCurrentEpochsChangesTheIsr() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         IsrChange right = change(id, 1);
@@ -178,7 +178,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void whatDoesNotExistHasNoLeader() {
+    void anIsrChangeOfAnUnknownPartitionIsRejected() {
         join(1);
         PartitionId known = create(1);
         for (PartitionId id : List.of(
@@ -221,7 +221,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void changesStandForThemselvesAndAreAnsweredInTheirOrder() {
+    void isrChangesAreIndependentAndReturnedInOrder() {
         join(1, 2, 3);
         UUID topic = create(List.of(List.of(1, 2), List.of(1, 2), List.of(2, 1), List.of(1, 2)));
         IsrChange stale = change(new PartitionId(topic, 1), 1);
@@ -247,7 +247,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void aLeaderThatLeavesOrAMemberThatStandsTwiceIsADefect() {
+    void anIsrWithoutTheLeaderOrWithADuplicateIsABug() {
         join(1, 2);
         PartitionId id = create(1, 2);
         for (IsrChange change : List.of(change(id, 2), change(id, 1, 1), change(id))) {
@@ -285,7 +285,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void electionsAreAnsweredForEachPartition() {
+    void anElectionHasAnOutcomeForEachPartition() {
         join(1, 2);
         PartitionId led = create(1, 2);
         PartitionId unknown = new PartitionId(led.topicId(), 1);
@@ -323,7 +323,7 @@ public abstract class LeadershipContract {
     // A stop by plan
 
     @Test
-    void aNodeHandsOverWhatOthersCanLead() {
+    void aControlledShutdownMovesLeaderships() {
         join(1, 2, 3);
         UUID topic = create(List.of(List.of(1, 2), List.of(2, 1), List.of(1), List.of(1, 3, 2), List.of(3, 1)));
         elapse(TTL);
@@ -349,7 +349,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void aNodeThatHandedOverGetsNothingNew() {
+    void aNodeInControlledShutdownGetsNothingNew() {
         join(1, 2);
         Wait.result(leadership().beginControlledShutdown(1, epoch(1)));
         PartitionId id = create(1, 2);
@@ -362,7 +362,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void onlyItsCurrentRegistrationHandsANodeOver() {
+    void onlyTheCurrentRegistrationStartsAControlledShutdown() {
         join(1, 2);
         PartitionId id = create(1, 2);
         long before = epoch(1);
@@ -375,7 +375,7 @@ public abstract class LeadershipContract {
     }
 
     @Test
-    void aStopLeavesWhatNobodyElseHasWithoutALeader() {
+    void aShutdownOfTheLastIsrMemberLeavesNoLeader() {
         join(1, 2);
         PartitionId shared = create(1, 2);
         PartitionId alone = create(1);

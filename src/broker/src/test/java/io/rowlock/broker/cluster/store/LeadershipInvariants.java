@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What must hold of every image, and from one to the next. For the images of one cluster in their order. */
+/** Checks the invariants of each image, and between consecutive images of one cluster. */
 public final class LeadershipInvariants {
 
     private record Epoch(PartitionId partition, int leaderEpoch) {}

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What every {@link MetadataStore} promises. An implementation's test extends it and gives each test an empty cluster. */
+/** The {@link MetadataStore} contract. A store's test extends it and gives each test an empty cluster. */
 @Timeout(300)
 public abstract class MetadataStoreContract {
 
@@ -91,7 +91,7 @@ public abstract class MetadataStoreContract {
     // Registration
 
     @Test
-    void registrationIsSeenWhole() {
+    void theImageHasAllFieldsOfARegistration() {
         Registered registered = registered(node(7, DIRECTORY));
         assertThat(registered.clusterId()).matches("[A-Za-z0-9_-]{22}");
         MetadataImage image = image();
@@ -131,7 +131,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void anotherDirectoryIsRefusedWhileTheLeaseRuns() {
+    void anotherDirectoryIsRejectedWhileTheLeaseIsValid() {
         Registered first = registered(node(1, DIRECTORY));
         long version = image().version();
         RegistrationResult refused = Wait.result(store().register(node(1, OTHER_DIRECTORY)));
@@ -153,7 +153,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void anotherDirectoryTakesOverAtOnceAfterAPlannedStop() {
+    void anotherDirectoryTakesOverAtOnceAfterAControlledShutdown() {
         Registered first = registered(node(1, DIRECTORY));
         Wait.result(store().releaseLease(1, first.brokerEpoch()));
         registered(node(1, OTHER_DIRECTORY));
@@ -231,7 +231,7 @@ public abstract class MetadataStoreContract {
     // Leases
 
     @Test
-    void aLapsedLeaseIsRenewedUnlessDeposed() {
+    void anExpiredLeaseIsRenewedUnlessFenced() {
         Registered node = registered(node(1, DIRECTORY));
         elapse(TTL.multipliedBy(10));
         assertThat(Wait.result(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.CONFIRMED);
@@ -250,7 +250,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void nobodyRenewsTheLeaseOfAnUnknownNode() {
+    void theLeaseOfAnUnknownNodeIsNotRenewed() {
         assertThat(Wait.result(store().renewLease(5, 1, TTL))).isEqualTo(LeaseRenewal.FENCED);
     }
 
@@ -262,7 +262,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void aPlannedStopIsSeenAndUndoneByTheNextRegistration() {
+    void aControlledShutdownLastsUntilTheNextRegistration() {
         Registered node = registered(node(1, DIRECTORY));
         Wait.result(store().releaseLease(1, node.brokerEpoch()));
         Wait.result(store().releaseLease(1, node.brokerEpoch()));
@@ -273,7 +273,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void aLeaseThatWasGivenBackIsNotRenewed() {
+    void aReleasedLeaseIsNotRenewed() {
         Registered node = registered(node(1, DIRECTORY));
         Wait.result(store().releaseLease(1, node.brokerEpoch()));
         assertThat(Wait.result(store().renewLease(1, node.brokerEpoch(), TTL))).isEqualTo(LeaseRenewal.FENCED);
@@ -282,7 +282,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void aDeposedNodeCannotReleaseTheLeaseOfItsSuccessor() {
+    void aReplacedNodeCannotReleaseTheLeaseOfItsSuccessor() {
         Registered first = registered(node(1, DIRECTORY));
         registered(node(1, DIRECTORY));
         Wait.result(store().releaseLease(1, first.brokerEpoch()));
@@ -293,7 +293,7 @@ public abstract class MetadataStoreContract {
     // Topics
 
     @Test
-    void aCreatedTopicIsSeenWhole() {
+    void theImageHasAllFieldsOfACreatedTopic() {
         NewTopic topic = new NewTopic(
                 UUID.randomUUID(),
                 "orders",
@@ -322,7 +322,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void aTakenNameIsRefusedAndHindersNobodyElse() {
+    void aTakenNameIsRejectedWithoutAffectingOtherTopics() {
         created(topic("taken", List.of(List.of(1))));
         NewTopic free = topic("free", List.of(List.of(1)));
         List<CreateTopicResult> results = Wait.result(store().createTopics(
@@ -383,7 +383,7 @@ public abstract class MetadataStoreContract {
     // Changes
 
     @Test
-    void aDifferenceHoldsWhatChangedAndNothingElse() {
+    void aDeltaHasOnlyTheChanges() {
         Registered node = registered(node(1, DIRECTORY));
         NewTopic kept = topic("kept", List.of(List.of(1)));
         NewTopic gone = topic("gone", List.of(List.of(1)));
@@ -407,7 +407,7 @@ public abstract class MetadataStoreContract {
 
     /** As a creation is that is repeated, because its outcome was not known, after another node had the topic deleted. */
     @Test
-    void aTopicThatWasDeletedAndCreatedAgainByTheSameIdIsToldWhole() {
+    void aTopicRecreatedWithTheSameIdIsListedInFull() {
         registered(node(1, DIRECTORY));
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
@@ -425,7 +425,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void aRegistrationIsADifferenceInTheNodeAndWhatItLeads() {
+    void theDeltaOfARegistrationHasTheNodeAndItsPartitions() {
         registered(node(1, DIRECTORY));
         registered(node(2, OTHER_DIRECTORY));
         NewTopic led = topic("led", List.of(List.of(1, 2)));
@@ -438,7 +438,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void differencesAppliedInTurnGiveTheWholeImage() {
+    void deltasAppliedInOrderGiveTheFullImage() {
         MetadataImage followed = image();
         for (int round = 0; round < 20; round++) {
             int id = round % 3;
@@ -454,7 +454,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void whoeverIsTooFarBehindGetsEverything() {
+    void aReaderThatIsTooFarBehindGetsEverything() {
         registered(node(1, DIRECTORY));
         created(topic("old", List.of(List.of(1))));
         long version = image().version();
@@ -469,7 +469,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void whoeverIsAheadOfTheStoreGetsEverything() {
+    void aReaderAheadOfTheStoreGetsEverything() {
         registered(node(1, DIRECTORY));
         MetadataDelta delta = Wait.result(store().changesSince(1_000));
         assertThat(delta.complete()).isTrue();
@@ -501,7 +501,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void aChangeIsHintedAt() throws Exception {
+    void aChangeTriggersAHint() throws Exception {
         CompletableFuture<Void> hinted = new CompletableFuture<>();
         store().onChangeHint(() -> hinted.complete(null));
         created(topic("t", List.of(List.of(1))));
@@ -525,7 +525,7 @@ public abstract class MetadataStoreContract {
     // Progress
 
     @Test
-    void theLastReportOfAPartitionIsKept() {
+    void theLastReportOfAPartitionIsStored() {
         NewTopic topic = topic("t", List.of(List.of(1), List.of(1)));
         created(topic);
         long version = image().version();
@@ -561,7 +561,7 @@ public abstract class MetadataStoreContract {
     }
 
     @Test
-    void reportsOfWhatDoesNotExistAreLeftOut() {
+    void reportsOfUnknownPartitionsAreIgnored() {
         NewTopic topic = topic("t", List.of(List.of(1)));
         NewTopic gone = topic("gone", List.of(List.of(1)));
         Wait.result(store().createTopics(List.of(topic, gone)));

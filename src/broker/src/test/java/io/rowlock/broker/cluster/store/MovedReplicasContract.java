@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The part of the {@link RecoveryContract} about partitions that moved to other nodes in what the store lost: their records are found.
+ * The part of the {@link RecoveryContract} in which the restore lost a reassignment.
  *
  * @param <S> the store under test
  */
@@ -147,7 +147,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     }
 
     @Test
-    void whoeverHasTheRecordsOfAPartitionLeadsThoughTheStoreForgotThatItMoved() {
+    void theNodeWithTheRecordsLeadsAfterALostReassignment() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1);
@@ -177,7 +177,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     }
 
     @Test
-    void whatWasLeftBehindByAMoveBeforeThatDoesNotWin() {
+    void aLeftoverOfAnEarlierReassignmentDoesNotWin() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1);
@@ -200,7 +200,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     }
 
     @Test
-    void nobodyIsAskedForDirectoriesWhereANodeKnowsAllReplicas() {
+    void noDirectorySearchRunsIfANodeKnowsAllReplicas() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1);
@@ -217,7 +217,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     }
 
     @Test
-    void whoeverSawMoreThanTheFirstNodeThatNoticedHasAllAskedOnceMore() {
+    void aNodeThatSawMoreStartsADirectorySearch() {
         Node one = join(1);
         Node two = join(2);
         Node away = join(3);
@@ -260,7 +260,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     }
 
     @Test
-    void anOperatorMaySayToGoOnWithoutTheDirectoriesOfANode() {
+    void anOperatorCanContinueWithoutTheDirectoriesOfANode() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1);
@@ -282,7 +282,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     }
 
     @Test
-    void whatTheStoreLosesOnceMoreIsSaidAnew() {
+    void aSecondRestoreNeedsNewReports() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1, 2);

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LeadershipStore} promises of replicas that cannot be served, though their nodes live. */
+/** The {@link LeadershipStore} contract for offline replicas on live nodes. */
 public abstract class OfflineReplicasContract extends LeadershipContract {
 
     private boolean report(int node, PartitionId id, ReplicaCondition condition) {
@@ -31,7 +31,7 @@ public abstract class OfflineReplicasContract extends LeadershipContract {
     }
 
     @Test
-    void whatAnOfflineReplicaLedGoesToTheNextInSync() {
+    void theNextIsrMemberReplacesAnOfflineLeader() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
         PartitionId other = create(1, 2);
@@ -67,7 +67,7 @@ public abstract class OfflineReplicasContract extends LeadershipContract {
     }
 
     @Test
-    void whereNobodyElseIsInSyncThePartitionWaitsForTheReplica() {
+    void aPartitionWaitsForItsLastIsrMember() {
         join(1, 2);
         PartitionId id = create(1, 2);
         alter(1, change(id, 1));
@@ -81,7 +81,7 @@ public abstract class OfflineReplicasContract extends LeadershipContract {
     }
 
     @Test
-    void whoComesBackLeadsWithoutThoseThatAreOffline() {
+    void aReturningLeaderDropsOfflineReplicasFromTheIsr() {
         join(1, 2);
         PartitionId id = create(1, 2);
         elapse(TTL);
@@ -110,7 +110,7 @@ public abstract class OfflineReplicasContract extends LeadershipContract {
     }
 
     @Test
-    void onlyTheCurrentRegistrationIsHeard() {
+    void onlyTheCurrentRegistrationCanReport() {
         join(1, 2);
         PartitionId id = create(1, 2);
         long before = epoch(1);

@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LeadershipStore} promises of partitions that move between nodes. */
+/** The {@link LeadershipStore} contract for partition reassignments. */
 public abstract class ReassignmentContract extends FailoverContract {
 
     private ReassignmentOutcome reassign(PartitionId id, @Nullable List<Integer> replicas) {
@@ -36,7 +36,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void movesAPartitionOnceAllWantedReplicasAreInSync() {
+    void completesOnceAllTargetReplicasAreInTheIsr() {
         join(1, 2, 3, 4);
         PartitionId id = create(1, 2);
         assertThat(reassign(id, List.of(3, 4))).isEqualTo(ReassignmentOutcome.ACCEPTED);
@@ -52,7 +52,7 @@ public abstract class ReassignmentContract extends FailoverContract {
 
     /** Whoever goes may come back with an empty log: what it fetched before must not count then. */
     @Test
-    void beginsANewLeadershipWhereReplicasGo() {
+    void raisesTheLeaderEpochWhenReplicasAreRemoved() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         reassign(id, List.of(1));
@@ -65,7 +65,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void replacesAMovementUnderWay() {
+    void replacesAReassignmentInProgress() {
         join(1, 2, 3, 4);
         PartitionId id = create(1, 2);
         reassign(id, List.of(1, 3));
@@ -82,7 +82,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void changesNothingForTheSameWish() {
+    void changesNothingForTheSameTarget() {
         join(1, 2);
         PartitionId id = create(1);
         long version = image().version();
@@ -115,7 +115,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void goesBackOnlyToWhoHasEverything() {
+    void cancelsOnlyIfAnOriginalReplicaIsComplete() {
         join(1, 2, 3);
         PartitionId id = create(1);
         reassign(id, List.of(2, 3));
@@ -130,7 +130,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void waitsForALeaderBeforeReplicasGo() {
+    void waitsForALeaderBeforeRemovingReplicas() {
         join(1, 2);
         PartitionId id = create(1, 2);
         Wait.result(store().releaseLease(2, epoch(2)));
@@ -145,7 +145,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void electsFormerReplicasBeforeNewOnesWhereNobodyIsInSync() {
+    void prefersOriginalReplicasInAnUncleanElection() {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         Wait.result(store().releaseLease(2, epoch(2)));
@@ -163,7 +163,7 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void keepsToTheReplicationFactorWhereToldTo() {
+    void rejectsAnotherReplicationFactorUnlessAllowed() {
         join(1, 2, 3);
         PartitionId id = create(1);
         assertThat(reassign(id, new Reassignment(List.of(2, 3), false)))
@@ -174,14 +174,14 @@ public abstract class ReassignmentContract extends FailoverContract {
     }
 
     @Test
-    void knowsNoPartitionThatDoesNotExist() {
+    void rejectsAnUnknownPartition() {
         join(1);
         assertThat(reassign(new PartitionId(new UUID(7, 7), 0), List.of(1)))
                 .isEqualTo(ReassignmentOutcome.UNKNOWN_PARTITION);
     }
 
     @Test
-    void deletesAndExtendsATopicThatMoves() {
+    void deletesAndExtendsATopicDuringAReassignment() {
         join(1, 2);
         PartitionId id = create(1);
         reassign(id, List.of(2));

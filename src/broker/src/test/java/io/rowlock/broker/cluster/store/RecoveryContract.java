@@ -18,15 +18,15 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link RecoveryStore} promises when the store is put back to an older state, also where replicas had moved since. An
- * implementation's test extends it and gives each test an empty cluster.
+ * The {@link RecoveryStore} contract for a store that is restored to an older state. A store's test extends it and
+ * gives each test an empty cluster.
  *
  * @param <S> the store under test
  */
 public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore> extends MovedReplicasContract<S> {
 
     @Test
-    void nobodyLeadsOnceSomebodySawMore() {
+    void aDetectedRestoreMakesAllPartitionsLeaderless() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1, 2);
@@ -66,7 +66,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void whoeverFollowedBeforeReadsEverything() {
+    void aReaderOfTheOldTimelineGetsEverything() {
         Node one = join(1);
         one.create(1);
         Runnable restore = backUp();
@@ -82,7 +82,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void aVersionOfTheSameNumberIsAnotherOne() {
+    void aReusedVersionNumberIsDetected() {
         Node one = join(1);
         PartitionId id = one.create(1, 2);
         Node away = join(2);
@@ -97,7 +97,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void norDoesALaterOneContinueIt() {
+    void aLaterVersionOfADivergedStoreIsDetected() {
         Node one = join(1);
         PartitionId id = one.create(1, 2);
         Node away = join(2);
@@ -111,7 +111,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void aStoreThatHasAllThatWasSeenIsBelieved() {
+    void aStoreWithEverythingSeenStartsNoRecovery() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1, 2);
@@ -126,7 +126,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void topicsAndSettingsComeBackFromWhoeverKnowsThem() {
+    void topicsAndConfigsAreRestoredFromANodesImage() {
         Node one = join(1);
         PartitionId id = one.create(1);
         PartitionId unknown = one.create(1);
@@ -191,7 +191,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void whoeverHasAsMuchIsInSync() {
+    void replicasWithEqualLogsFormTheIsr() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);
@@ -218,7 +218,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void whatANodeSaidBeforeItRegisteredAnewIsVoid() {
+    void aNewRegistrationVoidsEarlierReports() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);
@@ -233,7 +233,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void whoeverHasMostIsWaitedForWhenItDies() {
+    void theRecoveryWaitsForTheLongestLogIfItsNodeDies() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);
@@ -249,7 +249,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void anOperatorMaySayToGoOnWithoutANode() {
+    void anOperatorCanContinueWithoutANode() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);
@@ -265,7 +265,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void whatALivingNodeHasIsNotGivenUpWithIt() {
+    void theReplicasOfALiveNodeAreNotGivenUp() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);
@@ -279,7 +279,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void whoIsBeingAddedStaysWhileNobodyKnowsWhoHasMost() {
+    void aReplicaBeingAddedStaysDuringARecovery() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);
@@ -295,7 +295,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void aNodeThatComesLateWithTheLostHistoryEndsNoOther() {
+    void aLateNodeOfTheLostTimelineStartsNoNewOne() {
         Node one = join(1);
         Node two = join(2);
         PartitionId id = one.create(1);
@@ -317,7 +317,7 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
-    void itMayBePutBackAgainBeforeAllHaveLeaders() {
+    void aSecondRestoreDuringARecoveryIsHandled() {
         Node one = join(1);
         Node two = join(2);
         Node three = join(3);

@@ -31,11 +31,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Does the same random things to a store and to the one in memory: both have to give the same answers, the same image by the same
- * differences, and hold the same rules.
+ * Applies the same random calls to a store and to the in-memory store. Both must return the same results and deltas,
+ * and satisfy the invariants.
  *
- * <p>The store's time goes on by itself. So leases run for 40 minutes and are aged by 15, and no testimony is left to itself
- * for as long as it counts.
+ * <p>The tested store's clock keeps running. Leases therefore last 40 minutes and are aged in steps of 15, and no peer
+ * report is left to expire in real time.
  */
 public final class StoreModelCheck {
 

@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the checks forgive where disks were replaced: nothing, unless it were all that had everything, and the store forgot it. */
-class InSyncDisksTest {
+/** The checks accept lost records only if all ISR disks were replaced and the store has also forgotten the ISR. */
+class IsrDiskTrackerTest {
     private final SimWorld world = new SimWorld(1, Durability.FSYNC, Map.of());
     private final SimCluster cluster = new SimCluster(world, 3);
 
@@ -37,13 +37,13 @@ class InSyncDisksTest {
     }
 
     @Test
-    void aStoreThatKnowsWhoWasInSyncLosesNothing() {
+    void aStoreThatKnowsTheIsrLosesNothing() {
         replaceDisks(1, 2, 3);
         assertThat(cluster.isAnyGivenUp()).isFalse();
     }
 
     @Test
-    void oneDiskThatIsLeftHasEverything() {
+    void oneRemainingDiskHasAllRecords() {
         replaceDisks(1, 2);
         putStoreBack();
         replaceDisks(1, 2);
@@ -51,14 +51,14 @@ class InSyncDisksTest {
     }
 
     @Test
-    void withTheLastDiskAndTheStoreRecordsAreLost() {
+    void losingTheLastDiskAndThenTheStoreLosesRecords() {
         replaceDisks(1, 2, 3);
         putStoreBack();
         assertThat(cluster.isGivenUp(0)).isTrue();
     }
 
     @Test
-    void soTheyAreWhereTheLastDiskGoesAfterTheStore() {
+    void losingTheStoreAndThenTheLastDiskLosesRecords() {
         replaceDisks(1, 2);
         putStoreBack();
         replaceDisks(3);
