@@ -82,19 +82,19 @@ class MetadataCacheTest {
     @Test
     void pollsWithoutHints() {
         metadata.start();
-        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(10);
+        assertThat(requestsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(10);
     }
 
     @Test
     void pollsRarelyWhileNotificationsWork() {
         Duration rare = POLL.multipliedBy(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
         metadata.start();
-        assertThat(questionsWhile(() -> metadata.setNotificationsActive(true)))
+        assertThat(requestsWhile(() -> metadata.setNotificationsActive(true)))
                 .as("for what changed before anybody listened")
                 .isEqualTo(1);
-        assertThat(questionsWhile(() -> time.advance(rare.multipliedBy(3)))).isEqualTo(3);
-        assertThat(questionsWhile(() -> metadata.setNotificationsActive(false))).isEqualTo(1);
-        assertThat(questionsWhile(() -> time.advance(rare))).isEqualTo(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
+        assertThat(requestsWhile(() -> time.advance(rare.multipliedBy(3)))).isEqualTo(3);
+        assertThat(requestsWhile(() -> metadata.setNotificationsActive(false))).isEqualTo(1);
+        assertThat(requestsWhile(() -> time.advance(rare))).isEqualTo(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
     }
 
     @Test
@@ -104,17 +104,17 @@ class MetadataCacheTest {
         metadata.setNotificationsActive(true);
         store.cut();
         create("a");
-        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(3)))).isEqualTo(3);
+        assertThat(requestsWhile(() -> time.advance(POLL.multipliedBy(3)))).isEqualTo(3);
         store.heal();
         time.advance(POLL);
         assertThat(metadata.image().topic("a")).isNotNull();
-        assertThat(questionsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(1);
+        assertThat(requestsWhile(() -> time.advance(POLL.multipliedBy(10)))).isEqualTo(1);
     }
 
-    private int questionsWhile(Runnable something) {
-        int before = store.questions;
+    private int requestsWhile(Runnable something) {
+        int before = store.requests;
         something.run();
-        return store.questions - before;
+        return store.requests - before;
     }
 
     @Test
@@ -123,14 +123,14 @@ class MetadataCacheTest {
         metadata.start();
         store.hold();
         create("a"); // hinted: asked, and the answer held
-        int asked = store.questions;
+        int asked = store.requests;
         create("b");
         create("c");
-        assertThat(store.questions).isEqualTo(asked);
+        assertThat(store.requests).isEqualTo(asked);
         assertThat(metadata.image().topic("a")).isNull();
         store.release();
         assertThat(metadata.image().topics()).hasSize(3);
-        assertThat(store.questions).isEqualTo(asked + 1);
+        assertThat(store.requests).isEqualTo(asked + 1);
     }
 
     @Test
@@ -138,9 +138,9 @@ class MetadataCacheTest {
         register();
         metadata.start();
         store.cut();
-        int before = store.questions;
+        int before = store.requests;
         time.advance(POLL.multipliedBy(50));
-        assertThat(store.questions - before).isEqualTo(50);
+        assertThat(store.requests - before).isEqualTo(50);
         create("a");
         assertThat(metadata.image().topic("a")).isNull();
         store.heal();
@@ -264,9 +264,9 @@ class MetadataCacheTest {
     void stopsPollingWhenClosed() {
         metadata.start();
         metadata.close();
-        int before = store.questions;
+        int before = store.requests;
         time.advance(POLL.multipliedBy(5));
         create("a");
-        assertThat(store.questions).isEqualTo(before);
+        assertThat(store.requests).isEqualTo(before);
     }
 }

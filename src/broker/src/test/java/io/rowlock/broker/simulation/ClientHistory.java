@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientHistory {
 
-    /** A record that a client was told is appended. */
+    /** A record whose append was acknowledged to a client. */
     private record Acknowledged(String value, long offset) {}
 
     private final SimCluster cluster;
@@ -30,21 +30,21 @@ final class ClientHistory {
         }
     }
 
-    /** By all in-sync replicas; {@code offset} is -1 where the client was not told. */
+    /** Records an {@code acks=all} acknowledgement. {@code offset} is -1 if the response had none. */
     void acknowledgedByAll(int partition, String value, long offset) {
-        world.tally.count("records acknowledged by all");
+        world.events.count("records acknowledged by all");
         if (!cluster.isGivenUp(partition)) {
             acknowledged.get(partition).add(new Acknowledged(value, offset));
         }
     }
 
     void acknowledgedByLeader() {
-        world.tally.count("records acknowledged by the leader");
+        world.events.count("records acknowledged by the leader");
     }
 
-    /** A consumer was given a record, in an answer that named {@code highWatermark}. */
+    /** Records a consumed record, and the high watermark of its fetch response. */
     void read(int partition, long offset, String value, long highWatermark) {
-        world.tally.count("records read");
+        world.events.count("records read");
         if (offset >= highWatermark) {
             throw new Violation(
                     4,
@@ -69,13 +69,13 @@ final class ClientHistory {
         read.get(partition).clear();
     }
 
-    /** How far a partition was read by anybody. */
+    /** The highest position that any consumer has reached in the partition. */
     long readUntil(int partition) {
         TreeMap<Long, String> records = read.get(partition);
         return records.isEmpty() ? 0 : records.lastKey() + 1;
     }
 
-    /** A consumer that stands where a record was read before is told that there is no such offset. */
+    /** Checks an OFFSET_OUT_OF_RANGE error, which must not occur at an offset that was read before. */
     void outOfRange(int partition, long position) {
         if (position <= readUntil(partition) && !cluster.isGivenUp(partition)) {
             throw new Violation(
@@ -84,7 +84,7 @@ final class ClientHistory {
         }
     }
 
-    /** Holds everything against the records of a partition, which nothing changes any more. */
+    /** Verifies the history against the final records of a partition. */
     void verifyAgainst(int partition, Map<Long, String> log) {
         Map<String, Long> offsets = new HashMap<>();
         Map<String, Integer> lastOfProducer = new HashMap<>();
@@ -120,7 +120,7 @@ final class ClientHistory {
         });
     }
 
-    /** A rule of what must always hold was broken. */
+    /** An invariant was violated. */
     static final class Violation extends AssertionError {
         private static final long serialVersionUID = 1L;
 

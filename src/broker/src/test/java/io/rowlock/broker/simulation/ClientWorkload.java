@@ -54,7 +54,7 @@ final class ClientWorkload implements Invariant {
         return new SimClient(world, name + "-" + partition, cluster.nodes.size(), cluster.topic);
     }
 
-    /** Has nothing new produced. */
+    /** Stops producing new records. */
     void finish() {
         producers.forEach(SimProducer::finish);
         committers.forEach(SimCommitter::finish);
@@ -89,7 +89,7 @@ final class ClientWorkload implements Invariant {
     public void checkFinalState(TopicInfo topic) {
         for (PartitionInfo info : topic.partitions()) {
             if (cluster.waitsForOperator(info)) {
-                world.tally.count("partitions that wait for an operator");
+                world.events.count("partitions that wait for an operator");
                 continue;
             }
             PartitionView leader = cluster.view(info.leader(), info.index());

@@ -14,7 +14,7 @@ import java.util.Map;
 final class ClusterSimulation {
     private static final int NODES = 3;
     private static final Duration STEP = Duration.ofMillis(20);
-    private static final Duration TROUBLE = Duration.ofSeconds(20);
+    private static final Duration FAULT_PHASE = Duration.ofSeconds(20);
     private static final Duration CALM_MAX = Duration.ofSeconds(60);
     /** Longer than any request takes, and any pause of a node. */
     private static final Duration EVERYBODY_HEARS = Duration.ofSeconds(10);
@@ -23,7 +23,7 @@ final class ClusterSimulation {
     private final SimCluster cluster;
     private final int minInSync;
     private final ClientWorkload clients;
-    /** What must hold. */
+    /** The invariants. */
     private final List<Invariant> checks;
 
     private final Faults faults;
@@ -41,19 +41,19 @@ final class ClusterSimulation {
         this.faults = new Faults(cluster, kinds);
     }
 
-    /** Runs it; fails with what went wrong. */
+    /** Runs the simulation, and throws the first violation. */
     EventCounts run() {
         cluster.createTopic(minInSync);
         cluster.nodes.forEach(SimNode::start);
         clients.start();
         faults.begin();
-        step(TROUBLE);
+        step(FAULT_PHASE);
         faults.end();
         heal();
         TopicInfo topic = cluster.topicInfo();
         checks.forEach(check -> check.checkFinalState(topic));
         count(topic);
-        return world.tally;
+        return world.events;
     }
 
     long nowMillis() {
@@ -77,7 +77,7 @@ final class ClusterSimulation {
                 throw new AssertionError(
                         "not all is right " + CALM_MAX.toSeconds() + " s after the last fault: " + cluster);
             }
-            // One that was about to stop when the trouble ended is down only now.
+            // A node that was stopping when the faults ended is down only now.
             cluster.nodes.forEach(SimNode::start);
             step(Duration.ofSeconds(1));
             passed = passed.plusSeconds(1);
@@ -85,7 +85,7 @@ final class ClusterSimulation {
                 cluster.endGivingUp().forEach(partition -> checks.forEach(check -> check.reset(partition)));
             }
         }
-        world.tally.count("seconds to calm down", passed.toSeconds());
+        world.events.count("seconds to calm down", passed.toSeconds());
     }
 
     private boolean isRight() {
@@ -96,9 +96,9 @@ final class ClusterSimulation {
     }
 
     private void count(TopicInfo topic) {
-        world.tally.count("runs");
-        world.tally.count("frames", world.network.framesCarried());
-        world.tally.count(
+        world.events.count("runs");
+        world.events.count("frames", world.network.framesCarried());
+        world.events.count(
                 "leader epochs",
                 topic.partitions().stream().mapToInt(PartitionInfo::leaderEpoch).sum());
     }

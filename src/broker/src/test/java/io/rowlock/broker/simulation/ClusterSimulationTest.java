@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterSimulationTest {
     private static final int SEEDS = Tier.choose(200, 2_000);
-    /** So often in a thousand clusters at least: what does not happen proves nothing. */
+    /** The minimum count of each event per 1,000 clusters, so that the run proves something. */
     private static final Map<String, Integer> PER_THOUSAND_AT_LEAST = Map.ofEntries(
             Map.entry("elections", 3_000),
             Map.entry("in-sync replicas added", 6_000),
@@ -63,14 +63,14 @@ class ClusterSimulationTest {
     void invariantsHoldUnderAllFaults() throws InterruptedException {
         int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
         long first = Long.getLong("rowlock.simulation.seed", 0);
-        EventCounts tally = new SeedRunner(ClusterSimulationTest::run).runAll(first, count);
-        System.out.println("Clusters from seed " + first + " on: " + tally);
+        EventCounts events = new SeedRunner(ClusterSimulationTest::run).runAll(first, count);
+        System.out.println("Clusters from seed " + first + " on: " + events);
         if (count >= SEEDS) {
             PER_THOUSAND_AT_LEAST.forEach((what, perThousand) -> {
                 long minimum = (long) count * perThousand / 1000;
                 // The rarest events may be missing from the few seeds of the default tier.
                 if (minimum > 1) {
-                    assertThat(tally.of(what)).as(what).isGreaterThanOrEqualTo(minimum);
+                    assertThat(events.of(what)).as(what).isGreaterThanOrEqualTo(minimum);
                 }
             });
         }

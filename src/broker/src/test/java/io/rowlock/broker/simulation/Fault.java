@@ -6,15 +6,15 @@ import java.time.Duration;
 @FunctionalInterface
 interface Fault {
 
-    /** Goes wrong now, with {@code node}. Whatever it breaks for a while it mends by itself, by {@link FaultWindow#later}. */
-    void strike(FaultWindow trouble, SimNode node);
+    /** Injects the fault at {@code node}. A temporary fault schedules its own repair with {@link FaultWindow#later}. */
+    void strike(FaultWindow window, SimNode node);
 
     /**
-     * One kind of fault, which has chance to itself: what others do does not change when one is added.
+     * One kind of fault. It has its own random source, so adding a kind does not change the others.
      *
-     * @param name decides, with the cluster's seed, when it strikes
-     * @param clustersPerMille of so many clusters it is a part. The others show what it would cover up.
-     * @param pause between two strikes on average
+     * @param name with the cluster's seed, determines when it strikes
+     * @param clustersPerMille the share of clusters that have it. The others show bugs that it would mask
+     * @param pause the mean time between strikes
      */
     record Kind(String name, int clustersPerMille, Duration pause, Fault fault) {
         Kind(String name, int clustersPerMille, int pauseSeconds, Fault fault) {

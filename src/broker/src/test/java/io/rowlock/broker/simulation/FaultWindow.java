@@ -10,7 +10,7 @@ final class FaultWindow {
 
     final SimCluster cluster;
     final SimWorld world;
-    /** Of this kind of fault alone. */
+    /** The random source of this kind of fault. */
     final SimRandom random;
 
     private final Fault.Kind kind;
@@ -29,7 +29,7 @@ final class FaultWindow {
         }
     }
 
-    /** It strikes no more. What it broke may last a little longer. */
+    /** Ends the window. The effects of the last strike may last a little longer. */
     void end() {
         over = true;
     }
@@ -49,17 +49,17 @@ final class FaultWindow {
         return cluster.nodes.get((cluster.nodes.indexOf(node) + 1 + random.nextInt(count - 1)) % count);
     }
 
-    /** Starts a node that is down, after a while; where the trouble ends before, it is started then. */
+    /** Starts a stopped node after a random delay, or when the faults end. */
     void startLater(SimNode node) {
         laterUnlessOver(DOWN_MILLIS_MAX, node::start);
     }
 
-    /** Runs {@code task} after a while that chance decides, also when the trouble is over. */
+    /** Runs {@code task} after a random delay, even if the window has ended. */
     void later(int millisMax, Runnable task) {
         world.scheduler.schedule(Duration.ofMillis(1 + random.nextInt(millisMax)), task);
     }
 
-    /** As {@link #later}, but not when the trouble is over by then. */
+    /** Like {@link #later}, but skips the task if the window has ended. */
     void laterUnlessOver(int millisMax, Runnable task) {
         later(millisMax, () -> {
             if (!over) {

@@ -5,7 +5,7 @@ import java.util.List;
 /** All kinds of faults, with their frequencies. */
 final class Faults {
 
-    /** A new kind is one more line, and a method of a class for its subject. */
+    /** To add a kind, add a line here and a method to the class for its subject. */
     static final List<Fault.Kind> KINDS = List.of(
             new Fault.Kind("kill", 900, 6, NodeFaults::kill),
             new Fault.Kind("power loss", 800, 6, NodeFaults::losePower),
@@ -32,22 +32,22 @@ final class Faults {
             new Fault.Kind("store put back", 300, 15, StoreFaults::restoreBackup));
 
     private final SimCluster cluster;
-    private final List<FaultWindow> troubles;
+    private final List<FaultWindow> windows;
 
     Faults(SimCluster cluster, List<Fault.Kind> kinds) {
         this.cluster = cluster;
-        this.troubles =
+        this.windows =
                 kinds.stream().map(kind -> new FaultWindow(cluster, kind)).toList();
     }
 
     void begin() {
-        troubles.forEach(FaultWindow::begin);
+        windows.forEach(FaultWindow::begin);
     }
 
-    /** Mends everything, and lets nothing more go wrong. */
+    /** Repairs all faults, and injects no more. */
     void end() {
-        troubles.forEach(FaultWindow::end);
-        cluster.world.weather.clear();
+        windows.forEach(FaultWindow::end);
+        cluster.world.conditions.clear();
         cluster.world.network.healAll();
         cluster.nodes.forEach(SimNode::start);
     }

@@ -6,23 +6,23 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 interface Invariant {
 
     /**
-     * Looks at everything, in the midst of trouble too; {@link ClusterSimulation} says how often.
+     * Checks the cluster. {@link ClusterSimulation} calls it periodically, also during faults.
      *
-     * @param topic as the store has it at this moment
+     * @param topic the store's current state
      */
     default void check(TopicInfo topic) {}
 
-    /** Whether all that this check knows of has come right after the last fault. Asked until it has, or it takes too long. */
+    /** Whether the cluster has recovered from the last fault. Polled until it is true or the run times out. */
     default boolean hasConverged(TopicInfo topic) {
         return true;
     }
 
     /**
-     * An operator has given up records of a partition by an unclean election, and by now everybody has heard of it: nothing that
-     * was seen there before counts any more. Until then the check leaves out of it what {@link SimCluster#isGivenUp} names.
+     * Forgets a partition's earlier observations, once all nodes have seen an unclean election. Until then the check
+     * skips the partitions that {@link SimCluster#isGivenUp} names.
      */
     default void reset(int partition) {}
 
-    /** Looks for a last time, when nothing changes any more. */
+    /** Runs the last check, on an idle cluster. */
     default void checkFinalState(TopicInfo topic) {}
 }

@@ -27,7 +27,7 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
     }
 
     private long acknowledged() {
-        return world.tally.of("records acknowledged by all");
+        return world.events.of("records acknowledged by all");
     }
 
     private void cut(SimNode one, SimNode other) {
@@ -57,7 +57,7 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
         assertThat(partition().inSyncReplicas()).hasSize(3);
     }
 
-    /** They follow nothing of each other, and are no neighbours. */
+    /** The followers do not replicate from each other, and are not neighbours. */
     @Test
     void itsFollowersFindEachOtherAmongManyNodes() {
         SimWorld many = new SimWorld(1, Durability.FSYNC, Map.of());

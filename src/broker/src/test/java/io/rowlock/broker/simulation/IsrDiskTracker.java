@@ -16,11 +16,11 @@ import java.util.Set;
  */
 final class IsrDiskTracker {
     private final List<SimNode> nodes;
-    /** By partition, then by node: who was in sync last, and the disk with which it came to that. */
+    /** The last ISR members and the disks with which they joined, by partition and node. */
     private final List<Map<Integer, SimDisk>> disks = new ArrayList<>();
-    /** Partitions of which nobody is in sync: whoever is next begins with the disk that it has then. */
+    /** The partitions with an empty ISR. Their next member counts with the disk that it has then. */
     private final Set<Integer> ended = new HashSet<>();
-    /** Partitions of which the store was put back, and nobody has been in sync since. */
+    /** The partitions whose ISR has been empty since the store was restored. */
     private final Set<Integer> forgotten = new HashSet<>();
 
     IsrDiskTracker(List<SimNode> nodes, int partitions) {
@@ -30,7 +30,7 @@ final class IsrDiskTracker {
         }
     }
 
-    /** @param info as a store has it that is not older than before */
+    /** @param info the state in a store that is not rolled back */
     void update(TopicInfo info) {
         for (PartitionInfo each : info.partitions()) {
             int partition = each.index();
@@ -55,7 +55,7 @@ final class IsrDiskTracker {
         }
     }
 
-    /** The partitions of which no disk has everything any more, and the store does not know that. */
+    /** The partitions that have no complete disk left, without the store knowing. */
     List<Integer> lost() {
         return forgotten.stream()
                 .filter(partition -> disks.get(partition).entrySet().stream()

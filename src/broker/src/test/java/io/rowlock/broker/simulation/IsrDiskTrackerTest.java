@@ -28,7 +28,7 @@ class IsrDiskTrackerTest {
         }
     }
 
-    private void putStoreBack() {
+    private void restoreStore() {
         Runnable restore = world.store.backUp();
         NewTopic lost = new NewTopic(new UUID(1, 1), "lost", false, List.of(List.of(1)), Map.of());
         world.store.createTopics(List.of(lost)).toCompletableFuture().join();
@@ -45,7 +45,7 @@ class IsrDiskTrackerTest {
     @Test
     void oneRemainingDiskHasAllRecords() {
         replaceDisks(1, 2);
-        putStoreBack();
+        restoreStore();
         replaceDisks(1, 2);
         assertThat(cluster.isAnyGivenUp()).isFalse();
     }
@@ -53,14 +53,14 @@ class IsrDiskTrackerTest {
     @Test
     void losingTheLastDiskAndThenTheStoreLosesRecords() {
         replaceDisks(1, 2, 3);
-        putStoreBack();
+        restoreStore();
         assertThat(cluster.isGivenUp(0)).isTrue();
     }
 
     @Test
     void losingTheStoreAndThenTheLastDiskLosesRecords() {
         replaceDisks(1, 2);
-        putStoreBack();
+        restoreStore();
         replaceDisks(3);
         assertThat(cluster.isGivenUp(0)).isTrue();
     }

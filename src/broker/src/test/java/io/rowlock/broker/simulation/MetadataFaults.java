@@ -14,26 +14,26 @@ final class MetadataFaults {
 
     private MetadataFaults() {}
 
-    /** Moves a partition to other nodes, more or fewer of them, whether it is moving already or not; or cancels that. */
-    static void reassign(FaultWindow trouble, SimNode any) {
-        SimCluster cluster = trouble.cluster;
+    /** Starts, replaces or cancels a reassignment, possibly with another replication factor. */
+    static void reassign(FaultWindow window, SimNode any) {
+        SimCluster cluster = window.cluster;
         if (cluster.isStoreRolledBack()) {
-            // A node that is asked for it would notice first.
+            // A node that served this request would detect the restore first.
             return;
         }
-        PartitionId id = new PartitionId(cluster.topic.id(), trouble.random.nextInt(cluster.topic.partitions()));
-        List<Integer> replicas = trouble.random.chance(CANCELLED_PER_MILLE) ? null : some(trouble);
+        PartitionId id = new PartitionId(cluster.topic.id(), window.random.nextInt(cluster.topic.partitions()));
+        List<Integer> replicas = window.random.chance(CANCELLED_PER_MILLE) ? null : some(window);
         if (reassign(cluster, id, replicas) == ReassignmentOutcome.ACCEPTED) {
-            trouble.world.tally.count(replicas == null ? "reassignments cancelled" : "reassignments");
+            window.world.events.count(replicas == null ? "reassignments cancelled" : "reassignments");
         }
     }
 
-    private static List<Integer> some(FaultWindow trouble) {
+    private static List<Integer> some(FaultWindow window) {
         List<Integer> left = new ArrayList<>(
-                trouble.cluster.nodes.stream().map(node -> node.id).toList());
+                window.cluster.nodes.stream().map(node -> node.id).toList());
         List<Integer> chosen = new ArrayList<>();
-        for (int count = 1 + trouble.random.nextInt(left.size()); count > 0; count--) {
-            chosen.add(left.remove(trouble.random.nextInt(left.size())));
+        for (int count = 1 + window.random.nextInt(left.size()); count > 0; count--) {
+            chosen.add(left.remove(window.random.nextInt(left.size())));
         }
         return chosen;
     }

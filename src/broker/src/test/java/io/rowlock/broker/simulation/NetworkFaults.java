@@ -6,49 +6,49 @@ final class NetworkFaults {
 
     private NetworkFaults() {}
 
-    static void cutBothWays(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("links cut");
+    static void cutBothWays(FaultWindow window, SimNode node) {
+        window.world.events.count("links cut");
         String one = node.machine();
-        String other = trouble.other(node).machine();
-        trouble.world.network.cut(one, other);
-        trouble.world.network.cut(other, one);
-        trouble.later(CUT_MILLIS_MAX, () -> {
-            trouble.world.network.heal(one, other);
-            trouble.world.network.heal(other, one);
+        String other = window.other(node).machine();
+        window.world.network.cut(one, other);
+        window.world.network.cut(other, one);
+        window.later(CUT_MILLIS_MAX, () -> {
+            window.world.network.heal(one, other);
+            window.world.network.heal(other, one);
         });
     }
 
-    /** What {@code node} sends does not arrive, while it hears the other one. */
-    static void cutOneWay(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("links cut one way");
+    /** Drops the traffic from {@code node} to another node, but not the reverse. */
+    static void cutOneWay(FaultWindow window, SimNode node) {
+        window.world.events.count("links cut one way");
         String one = node.machine();
-        String other = trouble.other(node).machine();
-        trouble.world.network.cut(one, other);
-        trouble.later(CUT_MILLIS_MAX, () -> trouble.world.network.heal(one, other));
+        String other = window.other(node).machine();
+        window.world.network.cut(one, other);
+        window.later(CUT_MILLIS_MAX, () -> window.world.network.heal(one, other));
     }
 
-    /** Some of what goes between it and all others does not arrive, while both sides reach the store. */
-    static void isolate(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("isolated nodes");
-        int ways = 1 + trouble.random.nextInt(3);
-        for (SimNode other : trouble.cluster.nodes) {
+    /** Drops some of the traffic between the node and all others. Both sides still reach the store. */
+    static void isolate(FaultWindow window, SimNode node) {
+        window.world.events.count("isolated nodes");
+        int ways = 1 + window.random.nextInt(3);
+        for (SimNode other : window.cluster.nodes) {
             if (other != node && (ways & 1) != 0) {
-                cutForLong(trouble, node, other);
+                cutForLong(window, node, other);
             }
             if (other != node && (ways & 2) != 0) {
-                cutForLong(trouble, other, node);
+                cutForLong(window, other, node);
             }
         }
     }
 
-    private static void cutForLong(FaultWindow trouble, SimNode from, SimNode to) {
-        trouble.world.network.cut(from.machine(), to.machine());
-        trouble.later(2 * CUT_MILLIS_MAX, () -> trouble.world.network.heal(from.machine(), to.machine()));
+    private static void cutForLong(FaultWindow window, SimNode from, SimNode to) {
+        window.world.network.cut(from.machine(), to.machine());
+        window.later(2 * CUT_MILLIS_MAX, () -> window.world.network.heal(from.machine(), to.machine()));
     }
 
-    static void breakConnection(FaultWindow trouble, SimNode node) {
-        if (trouble.world.network.breakOne(node.machine(), trouble.other(node).machine())) {
-            trouble.world.tally.count("broken connections");
+    static void breakConnection(FaultWindow window, SimNode node) {
+        if (window.world.network.breakOne(node.machine(), window.other(node).machine())) {
+            window.world.events.count("broken connections");
         }
     }
 }

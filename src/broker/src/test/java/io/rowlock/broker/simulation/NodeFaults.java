@@ -17,75 +17,75 @@ final class NodeFaults {
 
     private NodeFaults() {}
 
-    static void kill(FaultWindow trouble, SimNode node) {
+    static void kill(FaultWindow window, SimNode node) {
         node.kill();
-        trouble.startLater(node);
+        window.startLater(node);
     }
 
-    static void losePower(FaultWindow trouble, SimNode node) {
+    static void losePower(FaultWindow window, SimNode node) {
         node.losePower();
-        trouble.startLater(node);
+        window.startLater(node);
     }
 
-    static void losePowerOfAll(FaultWindow trouble, SimNode any) {
-        trouble.cluster.nodes.forEach(node -> losePower(trouble, node));
+    static void losePowerOfAll(FaultWindow window, SimNode any) {
+        window.cluster.nodes.forEach(node -> losePower(window, node));
     }
 
-    /** As a supervisor does that starts it at once: the cluster may not even notice. */
-    static void killForMillis(FaultWindow trouble, SimNode node) {
+    /** Restarts the process at once, as a supervisor does. The cluster may not notice. */
+    static void killForMillis(FaultWindow window, SimNode node) {
         node.kill();
-        trouble.later(MOMENT_MILLIS_MAX, node::start);
+        window.later(MOMENT_MILLIS_MAX, node::start);
     }
 
-    /** It lost what was not synced, and is there again before its lease runs out. */
-    static void losePowerForMillis(FaultWindow trouble, SimNode node) {
+    /** The node loses its unsynced writes, and is back before its lease expires. */
+    static void losePowerForMillis(FaultWindow window, SimNode node) {
         node.losePower();
-        trouble.later(MOMENT_MILLIS_MAX, node::start);
+        window.later(MOMENT_MILLIS_MAX, node::start);
     }
 
-    /** All that its threads and its disk do takes long, but gets done. */
-    static void slow(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("slow nodes");
-        node.setSlowness(2 + trouble.random.nextInt(SLOWNESS_MAX));
-        trouble.later(PAUSE_MILLIS_MAX, () -> node.setSlowness(1));
+    /** Slows down the node's threads and disk. */
+    static void slow(FaultWindow window, SimNode node) {
+        window.world.events.count("slow nodes");
+        node.setSlowness(2 + window.random.nextInt(SLOWNESS_MAX));
+        window.later(PAUSE_MILLIS_MAX, () -> node.setSlowness(1));
     }
 
-    static void replaceDisk(FaultWindow trouble, SimNode node) {
-        trouble.cluster.replaceDisk(node::replaceDisk);
-        trouble.startLater(node);
+    static void replaceDisk(FaultWindow window, SimNode node) {
+        window.cluster.replaceDisk(node::replaceDisk);
+        window.startLater(node);
     }
 
     /**
-     * Somebody copies the disk of a node that is down, and puts it back later. Of one on which the node has not run since it is the same.
-     * Not where the store is put back, too: it would forget who lacks something.
+     * Copies the disk of a stopped node, and restores the copy later. If the node has not run since, nothing changes.
+     * Skipped if the store is restored too, because it would forget which node lacks records.
      */
-    static void restoreDisk(FaultWindow trouble, SimNode node) {
+    static void restoreDisk(FaultWindow window, SimNode node) {
         node.kill();
         SimDisk copy = node.backUp();
         node.start();
-        trouble.laterUnlessOver(2 * FaultWindow.DOWN_MILLIS_MAX, () -> {
-            if (copy != null && trouble.world.tally.of("stores put back") == 0) {
-                trouble.cluster.replaceDisk(() -> node.restore(copy));
-                trouble.startLater(node);
+        window.laterUnlessOver(2 * FaultWindow.DOWN_MILLIS_MAX, () -> {
+            if (copy != null && window.world.events.of("stores put back") == 0) {
+                window.cluster.replaceDisk(() -> node.restore(copy));
+                window.startLater(node);
             }
         });
     }
 
-    static void fillDisk(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("full disks");
-        node.fillDisk(trouble.random.nextInt(BYTES_LEFT_MAX));
-        trouble.later(PAUSE_MILLIS_MAX, node::freeDiskSpace);
+    static void fillDisk(FaultWindow window, SimNode node) {
+        window.world.events.count("full disks");
+        node.fillDisk(window.random.nextInt(BYTES_LEFT_MAX));
+        window.later(PAUSE_MILLIS_MAX, node::freeDiskSpace);
     }
 
-    /** Until somebody sees it, and starts the machine anew or the process alone. */
-    static void failDisk(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("failing disks");
+    /** The disk fails until an operator restarts the machine or the process. */
+    static void failDisk(FaultWindow window, SimNode node) {
+        window.world.events.count("failing disks");
         node.failDisk(new DiskFaults(
-                trouble.random.nextInt(FAILED_PER_MILLE_MAX), trouble.random.nextInt(FAILED_PER_MILLE_MAX)));
-        trouble.later(PAUSE_MILLIS_MAX, () -> {
+                window.random.nextInt(FAILED_PER_MILLE_MAX), window.random.nextInt(FAILED_PER_MILLE_MAX)));
+        window.later(PAUSE_MILLIS_MAX, () -> {
             if (node.isFailing()) {
-                if (trouble.random.chance(ONLY_PROCESS_PER_MILLE)) {
-                    trouble.world.tally.count("processes started anew after their disk failed");
+                if (window.random.chance(ONLY_PROCESS_PER_MILLE)) {
+                    window.world.events.count("processes started anew after their disk failed");
                     node.repairDisk();
                     node.kill();
                 } else {
@@ -96,26 +96,26 @@ final class NodeFaults {
         });
     }
 
-    /** An operator gives up records, so that everything is served again. */
-    static void electUncleanly(FaultWindow trouble, SimNode any) {
-        trouble.cluster.electUncleanly();
+    /** Runs an unclean election for the partitions that wait for an operator. */
+    static void electUncleanly(FaultWindow window, SimNode any) {
+        window.cluster.electUncleanly();
     }
 
-    /** Each node heeds it from its next start on. Not after {@link StoreFaults#restoreBackup}, for the reason that is told there. */
-    static void changeDurability(FaultWindow trouble, SimNode any) {
-        if (trouble.world.tally.of("stores put back") == 0) {
-            trouble.world.tally.count("changes of the durability");
-            trouble.world.setDurability(
-                    List.of(Durability.values()).get(trouble.random.nextInt(Durability.values().length)));
+    /** Takes effect at each node's next start. Skipped after {@link StoreFaults#restoreBackup}, which explains why. */
+    static void changeDurability(FaultWindow window, SimNode any) {
+        if (window.world.events.of("stores put back") == 0) {
+            window.world.events.count("changes of the durability");
+            window.world.setDurability(
+                    List.of(Durability.values()).get(window.random.nextInt(Durability.values().length)));
         }
     }
 
-    static void stop(FaultWindow trouble, SimNode node) {
+    static void stop(FaultWindow window, SimNode node) {
         node.stop();
-        trouble.laterUnlessOver(2 * FaultWindow.DOWN_MILLIS_MAX, node::start);
+        window.laterUnlessOver(2 * FaultWindow.DOWN_MILLIS_MAX, node::start);
     }
 
-    static void pause(FaultWindow trouble, SimNode node) {
-        node.pause(Duration.ofMillis(1 + trouble.random.nextInt(PAUSE_MILLIS_MAX)));
+    static void pause(FaultWindow window, SimNode node) {
+        node.pause(Duration.ofMillis(1 + window.random.nextInt(PAUSE_MILLIS_MAX)));
     }
 }

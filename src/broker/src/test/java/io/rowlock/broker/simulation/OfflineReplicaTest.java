@@ -40,9 +40,9 @@ class OfflineReplicaTest extends SteppedCluster {
         step(Duration.ofSeconds(1));
         failing.repairDisk();
         assertThat(partition().inSyncReplicas()).hasSize(2).doesNotContain(failing.id);
-        long acknowledged = world.tally.of("records acknowledged by all");
+        long acknowledged = world.events.of("records acknowledged by all");
         step(Duration.ofSeconds(1));
-        assertThat(world.tally.of("records acknowledged by all")).isGreaterThan(acknowledged);
+        assertThat(world.events.of("records acknowledged by all")).isGreaterThan(acknowledged);
     }
 
     @Test
@@ -58,9 +58,9 @@ class OfflineReplicaTest extends SteppedCluster {
         assertThat(moved.leader()).isPositive().isNotEqualTo(failing.id);
         assertThat(moved.offlineReplicas()).containsExactly(failing.id);
         assertThat(moved.inSyncReplicas()).hasSize(2).doesNotContain(failing.id);
-        long acknowledged = world.tally.of("records acknowledged by all");
+        long acknowledged = world.events.of("records acknowledged by all");
         step(Duration.ofSeconds(10));
-        assertThat(world.tally.of("records acknowledged by all")).isGreaterThan(acknowledged);
+        assertThat(world.events.of("records acknowledged by all")).isGreaterThan(acknowledged);
         assertThat(partition()).isEqualTo(moved);
         assertThat(failing.runs()).isEqualTo(runs);
 
@@ -71,7 +71,7 @@ class OfflineReplicaTest extends SteppedCluster {
         assertThat(partition().inSyncReplicas()).hasSize(3);
     }
 
-    /** Otherwise the machine's end would take from it what it was in sync with. */
+    /** Otherwise a power loss would take records from an ISR member. */
     @Test
     void aReplicaIsInSyncAgainWithWhatIsOnItsDiskAndNotInThePageCache() {
         produce();

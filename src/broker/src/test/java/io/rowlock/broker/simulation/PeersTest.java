@@ -59,23 +59,23 @@ class PeersTest {
 
     @Test
     void aNodeCutOffFromTheStoreLearnsThatItIsFenced() {
-        world.weather.cutOff(2);
+        world.conditions.cutOff(2);
         step(HALF_A_LEASE);
         assertThat(cutOff()).isEmpty();
         step(SimWorld.LEASE_TTL.multipliedBy(2));
         assertThat(cutOff()).containsExactly(2);
         assertThat(those(SimBrokerProcess::isKnownFenced)).containsExactly(2);
         assertThat(those(SimBrokerProcess::shouldDisconnectClients)).containsExactly(2);
-        world.weather.reach(2);
+        world.conditions.reach(2);
         step(SimWorld.LEASE_TTL.multipliedBy(4));
         assertThat(cutOff()).isEmpty();
         assertThat(state(cluster.node(2))).isEqualTo(NodeState.ACTIVE);
     }
 
-    /** Clients would find nobody else, and there is a lot that it can still do. */
+    /** Clients would find no other node, and this one can still serve many requests. */
     @Test
     void theLastLiveNodeDisconnectsClientsOnlyForAWhile() {
-        world.weather.setDown(true);
+        world.conditions.setDown(true);
         cluster.nodes.subList(1, cluster.nodes.size()).forEach(SimNode::kill);
         step(SimWorld.LEASE_TTL.multipliedBy(2));
         assertThat(those(SimBrokerProcess::shouldDisconnectClients)).containsExactly(1);
@@ -87,12 +87,12 @@ class PeersTest {
 
     @Test
     void noNodeCountsAsFencedIfTheStoreIsDownForAll() {
-        world.weather.setDown(true);
+        world.conditions.setDown(true);
         for (int i = 0; i < 60; i++) {
             step(HALF_A_LEASE);
             assertThat(cutOff()).isEmpty();
         }
-        world.weather.setDown(false);
+        world.conditions.setDown(false);
         // Some renewals wait for longer than a lease before they are tried again.
         step(SimWorld.LEASE_TTL.multipliedBy(8));
         assertThat(cutOff()).isEmpty();
@@ -101,7 +101,7 @@ class PeersTest {
 
     @Test
     void aFullyIsolatedNodeAssumesThatItIsFenced() {
-        world.weather.cutOff(2);
+        world.conditions.cutOff(2);
         for (SimNode other : cluster.nodes) {
             if (other.id != 2) {
                 world.network.cut(cluster.node(2).machine(), other.machine());

@@ -82,7 +82,7 @@ enum PlantedBug {
     private static final int CLUSTER_SEEDS_MAX = 600;
 
     private final Class<? extends LongFunction<@Nullable String>> simulation;
-    /** From this one on it is looked for: one that is known to find it. */
+    /** The first seed to try, which is known to find the bug. */
     private final long firstSeed;
 
     private final List<Change> changes;
@@ -97,7 +97,7 @@ enum PlantedBug {
         return firstSeed;
     }
 
-    /** Changes elsewhere may make another history of the first one; so many later ones may find it, too. */
+    /** The number of seeds to try, because unrelated changes can alter the history of the first one. */
     int seedsMax() {
         return simulation == SeededReplicas.class ? REPLICAS_SEEDS_MAX : CLUSTER_SEEDS_MAX;
     }
@@ -110,7 +110,7 @@ enum PlantedBug {
         return simulation == SeededReplicas.class ? new SeededReplicas() : new SeededCluster();
     }
 
-    /** The simulation of a broker that has the bug: says what goes wrong with a seed, or null. */
+    /** The simulation of a broker with the bug. It returns the failure of a seed, or null. */
     @SuppressWarnings("unchecked") // by the constructor
     LongFunction<@Nullable String> simulation() {
         try {

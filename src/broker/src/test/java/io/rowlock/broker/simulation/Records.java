@@ -15,7 +15,7 @@ final class Records {
 
     private Records() {}
 
-    /** Whole batches; {@code bytes} keeps its indexes. */
+    /** Iterates over whole batches, without moving the indexes of {@code bytes}. */
     static void forEachBatch(ByteBuf bytes, Consumer<RecordBatch> action) {
         int at = bytes.readerIndex();
         while (bytes.writerIndex() - at >= RecordBatch.HEADER_BYTES) {

@@ -20,10 +20,10 @@ class RecoveryPollingTest {
     }
 
     private long asked() {
-        return world.tally.of("questions about recovering partitions");
+        return world.events.of("questions about recovering partitions");
     }
 
-    /** Each question looks at all partitions, and whoever brings the node back may take days. */
+    /** Each poll reads all partitions, and the missing node may stay down for days. */
     @Test
     void aNodeThatHasReportedEverythingPollsRarely() {
         cluster.createTopic(2);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaInvariants implements Invariant {
     private static final int READ_BYTES = 1 << 16;
 
-    /** What one process has shown of one partition, for as long as it held a replica without a gap. */
+    /** The observations of one replica in one process, for as long as it held the replica continuously. */
     private static final class Shown {
         private @Nullable Partition replica;
         private int epoch = -1;
@@ -98,7 +98,7 @@ final class ReplicaInvariants implements Invariant {
         shown.values().forEach(all -> all[partition] = new Shown());
     }
 
-    /** Each that may be elected has what any high watermark ever covered. A node that has not registered yet may not. */
+    /** Every electable replica has all records below every high watermark so far. An unregistered node is exempt. */
     private void requireComplete(PartitionInfo info) {
         if (cluster.isGivenUp(info.index())) {
             return;
@@ -116,7 +116,7 @@ final class ReplicaInvariants implements Invariant {
         }
     }
 
-    /** Counts what became of leaders and in-sync replicas. */
+    /** Counts leader and ISR changes. */
     private void follow(TopicInfo now) {
         TopicInfo before = last;
         last = now;
@@ -129,14 +129,14 @@ final class ReplicaInvariants implements Invariant {
                 world.trace(each::toString);
             }
             if (was.leader() != each.leader()) {
-                world.tally.count(each.leader() == PartitionInfo.NO_LEADER ? "leaders lost" : "elections");
+                world.events.count(each.leader() == PartitionInfo.NO_LEADER ? "leaders lost" : "elections");
             }
             if (was.isReassigning() && !each.isReassigning()) {
-                world.tally.count("reassignments done");
+                world.events.count("reassignments done");
             }
             int grown = each.inSyncReplicas().size() - was.inSyncReplicas().size();
             if (grown != 0) {
-                world.tally.count(grown > 0 ? "in-sync replicas added" : "in-sync replicas removed");
+                world.events.count(grown > 0 ? "in-sync replicas added" : "in-sync replicas removed");
             }
         }
     }
@@ -149,7 +149,7 @@ final class ReplicaInvariants implements Invariant {
         if (view.status() == PartitionView.Status.LEADING) {
             Integer other = leaders.putIfAbsent(new Leadership(partition, view.leaderEpoch()), node.id);
             if (other == null) {
-                world.tally.count("leaderships");
+                world.events.count("leaderships");
             } else if (other != node.id) {
                 throw new ClientHistory.Violation(
                         2,
@@ -163,11 +163,11 @@ final class ReplicaInvariants implements Invariant {
         }
         before.epoch = view.leaderEpoch();
         if (!cluster.isGivenUp(partition)) {
-            lookBelowHighWatermark(node, partition, log, view, before);
+            checkBelowHighWatermark(node, partition, log, view, before);
         }
     }
 
-    private void lookBelowHighWatermark(
+    private void checkBelowHighWatermark(
             SimNode node, int partition, LogSnapshot log, PartitionView view, Shown before) {
         if (view.highWatermark() < before.highWatermark) {
             throw new ClientHistory.Violation(
@@ -182,7 +182,7 @@ final class ReplicaInvariants implements Invariant {
                             + view.highWatermark() + ", above the end " + log.endOffset());
         }
         if (log.endOffset() < before.end) {
-            world.tally.count("truncations");
+            world.events.count("truncations");
         }
         before.highWatermark = view.highWatermark();
         before.end = log.endOffset();

@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
  * it.
  */
 final class SeedRunner {
-    /** So many that go wrong tell enough. */
+    /** The run stops after this many failures. */
     private static final int FAILURES_MAX = 10;
 
     private static final int PROGRESS_EVERY = 5_000;
@@ -20,12 +20,12 @@ final class SeedRunner {
     private final EventCounts sum = new EventCounts();
     private final List<AssertionError> failures = Collections.synchronizedList(new ArrayList<>());
 
-    /** @param history runs that of a seed, and fails with what went wrong; any thread calls it, several at once */
+    /** @param history runs one seed, and throws on failure. Called concurrently */
     SeedRunner(LongFunction<EventCounts> history) {
         this.history = history;
     }
 
-    /** Answers what happened in all of them together; fails with the first ones that went wrong. */
+    /** Returns the event counts of all seeds, or throws with the first failures. */
     EventCounts runAll(long first, long count) throws InterruptedException {
         AtomicLong next = new AtomicLong(first);
         List<Thread> threads = new ArrayList<>();

@@ -75,7 +75,7 @@ final class ServedConnection implements SimServer.Session {
         }
     }
 
-    /** One request on its way. */
+    /** A request in flight. */
     private final class Request implements RequestContext {
         private final ServedApi api;
         private final RequestHeader header;

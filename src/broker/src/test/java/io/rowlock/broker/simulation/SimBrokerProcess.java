@@ -58,9 +58,9 @@ final class SimBrokerProcess {
         Clock clock = process.clock();
         this.directory = LogDirectory.open(new LogEnvironment(disk, clock, random), DATA);
         LastSeenMetadataFile seen = LastSeenMetadataFile.open(disk, DATA);
-        SimStoreConnection line =
-                new SimStoreConnection(world.scheduler, process, random.split(), world.weather, node.id, world.tally);
-        this.store = new SimStore(world.store, line, seen, world.tally);
+        SimStoreConnection line = new SimStoreConnection(
+                world.scheduler, process, random.split(), world.conditions, node.id, world.events);
+        this.store = new SimStore(world.store, line, seen, world.events);
         this.metadata = new MetadataCache(store, clock, process, POLL_INTERVAL);
         seen.follow(metadata::image);
         this.membership =
@@ -83,7 +83,7 @@ final class SimBrokerProcess {
         return stopping;
     }
 
-    /** Whether it knows that others may have taken its place. */
+    /** Whether the node assumes that it may have been fenced. */
     boolean mayBeFenced() {
         return BrokerAccess.isCutOff(broker);
     }
@@ -96,7 +96,7 @@ final class SimBrokerProcess {
         return BrokerAccess.sendsClientsAway(broker);
     }
 
-    /** Whether the cluster knows of this process. */
+    /** Whether this process has registered. */
     boolean isRegistered() {
         return registered;
     }
@@ -113,7 +113,7 @@ final class SimBrokerProcess {
                     if (failure == null && result instanceof RegistrationResult.Registered registration) {
                         joined(registration);
                     } else {
-                        // Nobody knows, or the lease of an earlier disk with this id still runs.
+                        // The outcome is unknown, or the lease of an earlier disk with this id is still valid.
                         process.schedule(AGAIN, this::start);
                     }
                 }));
@@ -134,7 +134,7 @@ final class SimBrokerProcess {
 
     private void joined(RegistrationResult.Registered first) {
         if (!directory.possiblyLostTopics().equals(UnsyncedTopics.NONE)) {
-            world.tally.count("unclean restarts");
+            world.events.count("unclean restarts");
         }
         registered = true;
         try {
@@ -150,7 +150,7 @@ final class SimBrokerProcess {
     private final class Watch implements Membership.Listener {
         @Override
         public void onLeaseExpired(@Nullable Throwable lastFailure) {
-            world.tally.count("lapsed leases");
+            world.events.count("lapsed leases");
         }
 
         @Override
@@ -158,12 +158,12 @@ final class SimBrokerProcess {
 
         @Override
         public void onFenced(long brokerEpoch) {
-            world.tally.count("deposed nodes that heard of it");
+            world.events.count("deposed nodes that heard of it");
         }
 
         @Override
         public void onRejoined(RegistrationResult.Registered again, Duration absence) {
-            world.tally.count("deposed nodes that came back");
+            world.events.count("deposed nodes that came back");
         }
 
         @Override
@@ -197,7 +197,7 @@ final class SimBrokerProcess {
         world.network.listen(node.machine(), port, process, peer -> new ServedConnection(process, apis, kind, peer));
     }
 
-    /** Stops by plan; {@code ended} hears when the process may end. */
+    /** Runs a controlled shutdown, and calls {@code ended} when the process may exit. */
     void stop(Runnable ended) {
         stopping = true;
         if (!serving) {
@@ -224,7 +224,7 @@ final class SimBrokerProcess {
         try {
             directory.close();
         } catch (IOException e) {
-            world.tally.count("stops with a failing disk");
+            world.events.count("stops with a failing disk");
         }
         ended.run();
     }

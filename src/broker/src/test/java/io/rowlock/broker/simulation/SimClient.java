@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // answers and failures come to whoever asked
 final class SimClient {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
     private static final short METADATA_VERSION = 12;
 
     final SimProcess process;
@@ -51,24 +51,24 @@ final class SimClient {
         return topic;
     }
 
-    /** Who leads as far as is known, or -1. */
+    /** The last known leader, or -1. */
     int leader(int partition) {
         return leaders[partition];
     }
 
-    /** Of that leader. */
+    /** The epoch of the last known leader. */
     int leaderEpoch(int partition) {
         return leaderEpochs[partition];
     }
 
-    /** Asks a node, in the order of the calls; {@code heard} gets an answer, or null. */
+    /** Sends a request to a node, in call order. {@code heard} receives the response, or null. */
     void ask(int node, ApiKey api, int version, ApiMessage request, Consumer<@Nullable ApiMessage> heard) {
         Line line = lines.computeIfAbsent(node, Line::new);
         line.queue.add(connection -> {
             if (connection == null) {
                 heard.accept(null);
             } else {
-                connection.send(api, (short) version, request, ANSWER_LIMIT).whenComplete((answer, lost) -> {
+                connection.send(api, (short) version, request, RESPONSE_TIMEOUT).whenComplete((answer, lost) -> {
                     if (lost != null) {
                         lines.remove(node, line);
                         connection.close();
@@ -115,7 +115,7 @@ final class SimClient {
         }
     }
 
-    /** Learns from any node who leads; one question at a time. */
+    /** Refreshes the leaders from any node, with one request in flight. */
     void learn() {
         if (asking) {
             return;
@@ -137,10 +137,10 @@ final class SimClient {
         for (MetadataResponse.MetadataResponseTopic each : answer.topics()) {
             each.partitions().forEach(this::learned);
         }
-        world.tally.count("questions for metadata");
+        world.events.count("questions for metadata");
     }
 
-    /** As Kafka's clients, it believes no node that is behind what it knows. */
+    /** Like Kafka's clients, it ignores metadata with an older leader epoch. */
     private void learned(MetadataResponse.MetadataResponsePartition one) {
         int partition = one.partitionIndex();
         if (one.leaderEpoch() >= leaderEpochs[partition]) {

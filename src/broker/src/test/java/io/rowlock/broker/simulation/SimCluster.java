@@ -85,28 +85,28 @@ final class SimCluster {
         return known;
     }
 
-    /** Puts the store back to an older state. */
+    /** Restores the store to an older state. */
     void restoreStore(Runnable restore) {
         recordIsr();
         long before = lastVersion;
         restore.run();
         topicInfo();
         if (lastVersion < before) {
-            world.tally.count("stores put back");
+            world.events.count("stores put back");
             oldUntil = lastVersion + RollbackCheck.MARGIN;
             inSyncDisks.onStoreRestored();
             giveUpLost();
         }
     }
 
-    /** Has a node go on with another disk: without anything on it, or with less. */
+    /** Replaces a node's disk with an empty one or an older copy. */
     void replaceDisk(Runnable replacement) {
         recordIsr();
         replacement.run();
         giveUpLost();
     }
 
-    /** Takes note of who has everything, if the store knows. */
+    /** Records the disks of the ISR, unless the store is rolled back. */
     void recordIsr() {
         TopicInfo now = topicInfo();
         if (!isStoreRolledBack()) {
@@ -118,17 +118,17 @@ final class SimCluster {
         for (int partition : inSyncDisks.lost()) {
             everGivenUp.add(partition);
             if (givenUp.add(partition)) {
-                world.tally.count("partitions lost with all disks in sync and the store");
+                world.events.count("partitions lost with all disks in sync and the store");
             }
         }
     }
 
-    /** Whether the store was put back and nobody has noticed yet, so that what {@link #topicInfo} last said may not be so. */
+    /** Whether the store was restored and no node has noticed yet, so that {@link #topicInfo} may be stale. */
     boolean isStoreRolledBack() {
         return lastVersion <= oldUntil;
     }
 
-    /** Whether it is in the files of all nodes that they saw the latest change. */
+    /** Whether every node's {@code metadata-seen} has the latest version. */
     boolean allNodesCaughtUp() {
         topicInfo();
         return nodes.stream().allMatch(node -> node.seenVersion() == lastVersion);
@@ -138,7 +138,7 @@ final class SimCluster {
         return world.store.changesSince(version).toCompletableFuture().join();
     }
 
-    /** Has somebody lead again what waits for an operator, whatever is lost by that. */
+    /** Runs an unclean election for the partitions that wait for an operator. */
     void electUncleanly() {
         Set<PartitionId> waiting = topicInfo().partitions().stream()
                 .filter(this::waitsForOperator)
@@ -152,17 +152,19 @@ final class SimCluster {
                     if (outcome == ElectionOutcome.ELECTED) {
                         givenUp.add(id.index());
                         everGivenUp.add(id.index());
-                        world.tally.count("unclean elections");
+                        world.events.count("unclean elections");
                     }
                 });
     }
 
-    /** Whether records of it were given up of which somebody may still speak. */
+    /** Whether an unclean election dropped records of the partition that a node may still serve. */
     boolean isGivenUp(int partition) {
         return givenUp.contains(partition);
     }
 
-    /** Whether records of it were ever given up: a producer may hear of that as late as its next one is taken. */
+    /**
+     * Whether an unclean election ever dropped records of the partition. A producer may notice only at its next append.
+     */
     boolean wasGivenUp(int partition) {
         return everGivenUp.contains(partition);
     }
@@ -171,14 +173,14 @@ final class SimCluster {
         return !givenUp.isEmpty();
     }
 
-    /** Everybody has heard of what was given up; answers where. */
+    /** Call once all nodes have seen the unclean elections. Returns the affected partitions. */
     Set<Integer> endGivingUp() {
         Set<Integer> all = Set.copyOf(givenUp);
         givenUp.clear();
         return all;
     }
 
-    /** What the process that runs on a node shows of a partition; null if none runs, or it has no replica. */
+    /** A node's view of a partition; null if the node is down or has no replica. */
     @Nullable
     PartitionView view(int nodeId, int partition) {
         SimBrokerProcess run = nodeId < 1 ? null : node(nodeId).run();
@@ -187,15 +189,15 @@ final class SimCluster {
     }
 
     /**
-     * Its last in-sync replica may have lost some of it in a power loss, or all of it with its disk, and nobody but a person may
-     * say that it leads.
+     * The last ISR member may have lost records to a power loss or with its disk, so only an operator may elect a
+     * leader.
      */
     boolean waitsForOperator(PartitionInfo info) {
         boolean mayBeLost = world.everUnsynced() || nodes.stream().anyMatch(SimNode::hasLostDisk);
         return mayBeLost && info.leader() < 0 && info.inSyncReplicas().isEmpty();
     }
 
-    /** Everything there is to know, for whoever looks for what went wrong. */
+    /** The full state, for diagnosing a failure. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

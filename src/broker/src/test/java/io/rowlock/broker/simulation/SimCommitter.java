@@ -35,7 +35,7 @@ final class SimCommitter {
     private final int nodes;
     private final String group;
     private int coordinator = NOBODY;
-    /** What was acknowledged, and what was asked for and may have been done. */
+    /** The acknowledged offset, and the requested one, which may have been committed. */
     private long committed = -1;
 
     private long tried = -1;
@@ -53,7 +53,7 @@ final class SimCommitter {
         later();
     }
 
-    /** Commits nothing more, and looks a last time at what is committed. */
+    /** Stops committing, and fetches the committed offset a last time. */
     void finish() {
         finishing = true;
     }
@@ -103,7 +103,7 @@ final class SimCommitter {
         client.ask(asked, ApiKey.OFFSET_COMMIT, COMMIT_VERSION, request, answer -> {
             if (accept(answer == null ? null : errorOf((OffsetCommitResponse) answer))) {
                 committed = offset;
-                world.tally.count("offsets committed");
+                world.events.count("offsets committed");
             }
             later();
         });
@@ -113,14 +113,14 @@ final class SimCommitter {
         return ErrorCode.forCode(answer.topics().get(0).partitions().get(0).errorCode());
     }
 
-    /** Whether it is done; where it is not, the coordinator is looked for anew. */
+    /** Returns whether the request succeeded. If not, the coordinator is looked up again. */
     private boolean accept(@Nullable ErrorCode error) {
         if (error == ErrorCode.NONE) {
             return true;
         }
         coordinator = NOBODY;
         if (error != null) {
-            world.tally.count("groups: " + error);
+            world.events.count("groups: " + error);
             switch (error) {
                 case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, REQUEST_TIMED_OUT -> {}
                 default -> throw new AssertionError("who commits for " + group + " is told " + error);
@@ -158,7 +158,7 @@ final class SimCommitter {
     }
 
     private void check(long found) {
-        world.tally.count("committed offsets read");
+        world.events.count("committed offsets read");
         if (found < committed || found > tried) {
             throw new ClientHistory.Violation(
                     6,

@@ -81,7 +81,7 @@ final class SimConsumer {
             take(data);
             client.later(100, this::fetch);
         } else {
-            world.tally.count("fetch: " + error);
+            world.events.count("fetch: " + error);
             if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
                 history.outOfRange(partition, position);
                 position = 0;
@@ -96,7 +96,7 @@ final class SimConsumer {
         if (data.records() instanceof BufferRecords records) {
             ByteBuf bytes = records.buffer();
             Records.forEach(bytes, (offset, value) -> {
-                // A batch begins before the position where it was asked for from within.
+                // A batch begins before the position if the fetch started inside it.
                 if (offset >= position) {
                     history.read(partition, offset, value, data.highWatermark());
                     position = offset + 1;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One machine with its disk, and the process that runs on it, if one does. */
 final class SimNode {
-    /** More than clocks of machines do, so that a short history shows it. */
+    /** Clocks drift more than real ones, so that a short run shows the effect. */
     private static final int DRIFT_PER_MILLION_MAX = 5_000;
 
     private static final Duration AGAIN = Duration.ofSeconds(1);
@@ -20,7 +20,7 @@ final class SimNode {
     final int id;
     private final SimWorld world;
     private SimDisk disk;
-    /** How many times as long as usual everything takes that runs on it. */
+    /** The slowdown factor of the machine. */
     private int slowness = 1;
 
     private boolean lostDisk;
@@ -40,7 +40,7 @@ final class SimNode {
         return SimWorld.machine(id);
     }
 
-    /** What runs now; null if nothing does. */
+    /** The running process, or null. */
     @Nullable
     SimBrokerProcess run() {
         return run;
@@ -50,7 +50,7 @@ final class SimNode {
         return run != null;
     }
 
-    /** How many processes there were. */
+    /** The number of processes started so far. */
     int runs() {
         return runs;
     }
@@ -82,13 +82,13 @@ final class SimNode {
         }
     }
 
-    /** The process cannot go on without its disk. As a supervisor does, it is tried again after a while. */
+    /** The process exits without its disk, and is restarted after a delay, as by a supervisor. */
     void diskFailed(SimProcess process) {
         process.kill();
         world.network.processDied(process);
         run = null;
         disk.killProcess();
-        world.tally.count("processes that ended because of their disk");
+        world.events.count("processes that ended because of their disk");
         world.scheduler.schedule(AGAIN, this::start);
     }
 
@@ -97,11 +97,11 @@ final class SimNode {
         if (run != null) {
             end(run);
             disk.killProcess();
-            world.tally.count("kills");
+            world.events.count("kills");
         }
     }
 
-    /** The machine ends at once: what was not synced may be lost, and nobody is told. */
+    /** Cuts the power. Unsynced writes may be lost, and peers get no notice. */
     void losePower() {
         SimBrokerProcess current = run;
         if (current != null) {
@@ -113,7 +113,7 @@ final class SimNode {
             world.network.powerOff(machine());
             disk.losePower();
             repairDisk();
-            world.tally.count("power losses");
+            world.events.count("power losses");
         }
     }
 
@@ -126,7 +126,7 @@ final class SimNode {
         disk.setCapacity(Long.MAX_VALUE);
     }
 
-    /** Some writes and syncs fail, until the machine is started anew or {@link #repairDisk}. */
+    /** Fails some writes and syncs, until the machine restarts or {@link #repairDisk} is called. */
     void failDisk(DiskFaults faults) {
         if (hasPower) {
             failing = true;
@@ -134,7 +134,7 @@ final class SimNode {
         }
     }
 
-    /** What it did not write is missing on the disk, and only there. */
+    /** The failed writes are missing on the disk, but not in the page cache. */
     void repairDisk() {
         failing = false;
         disk.setFaults(DiskFaults.NONE);
@@ -144,15 +144,15 @@ final class SimNode {
         return failing;
     }
 
-    /** Its disk is gone, and there is another one without anything on it. */
+    /** Replaces the disk with an empty one. */
     void replaceDisk() {
         losePower();
         disk = new SimDisk(world.random.nextLong());
         lostDisk = true;
-        world.tally.count("disks replaced");
+        world.events.count("disks replaced");
     }
 
-    /** A copy of its disk as a backup has it; null where nobody could tell later that it is older, as while the node registers. */
+    /** A backup of the disk; null if the copy could not be recognized as older later, as during a registration. */
     @Nullable
     SimDisk backUp() {
         SimDisk copy = disk.copy(world.random.nextLong());
@@ -163,13 +163,13 @@ final class SimNode {
         }
     }
 
-    /** Its disk is gone, and it goes on with an older copy. */
+    /** Replaces the disk with an older copy. */
     void restore(SimDisk copy) {
         losePower();
         disk = copy;
         disk.losePower();
         lostDisk = true;
-        world.tally.count("disks put back to an older copy");
+        world.events.count("disks put back to an older copy");
     }
 
     /** Whether a disk of it was ever replaced. */
@@ -181,7 +181,7 @@ final class SimNode {
         return disk;
     }
 
-    /** The newest version of the metadata that a process of it noted; 0 if there is none, or the disk fails. */
+    /** The metadata version in {@code metadata-seen}; 0 if there is none or the disk fails. */
     long seenVersion() {
         try {
             TimelinePosition seen =
@@ -207,12 +207,12 @@ final class SimNode {
         run = null;
     }
 
-    /** Stops the process where it is, for so long. */
+    /** Pauses the process for this long. */
     void pause(Duration length) {
         SimBrokerProcess current = run;
         if (current != null && !current.process().isPaused()) {
             current.process().pause();
-            world.tally.count(length.compareTo(SimWorld.LEASE_TTL) > 0 ? "pauses past the lease" : "short pauses");
+            world.events.count(length.compareTo(SimWorld.LEASE_TTL) > 0 ? "pauses past the lease" : "short pauses");
             world.scheduler.schedule(length, () -> {
                 if (!current.process().isDead()) {
                     current.process().resume();
@@ -221,11 +221,11 @@ final class SimNode {
         }
     }
 
-    /** Stops by plan, as SIGTERM does. */
+    /** Starts a controlled shutdown, as SIGTERM does. */
     void stop() {
         SimBrokerProcess current = run;
         if (current != null && !current.isStopping() && !current.process().isPaused()) {
-            world.tally.count("planned stops");
+            world.events.count("planned stops");
             current.stop(() -> {
                 if (run == current) {
                     end(current);

@@ -75,7 +75,7 @@ final class SimProducer {
         this.producerId = newId();
     }
 
-    /** Ids are the cluster's matter; how they are handed out is tested elsewhere. */
+    /** The producer picks its own ids. Other tests cover their allocation. */
     private long newId() {
         return world.store.allocateProducerIds(1).toCompletableFuture().join();
     }
@@ -170,7 +170,7 @@ final class SimProducer {
             return;
         }
         if (answer == null) {
-            world.tally.count("produce requests without an answer");
+            world.events.count("produce requests without an answer");
             failed = true;
         } else {
             ProduceResponse.PartitionProduceResponse one = ((ProduceResponse) answer)
@@ -184,7 +184,7 @@ final class SimProducer {
     }
 
     private void accept(Batch batch, int node, ErrorCode error, long baseOffset) {
-        world.tally.count("produce: " + error);
+        world.events.count("produce: " + error);
         switch (error) {
             case NONE, DUPLICATE_SEQUENCE_NUMBER -> {
                 open.remove(batch);
@@ -199,7 +199,7 @@ final class SimProducer {
             }
             case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> {
                 failed = true;
-                // One that does not know yet that it was deposed may lack what others have.
+                // A leader that does not know yet that it is fenced may lack newer records.
                 if (open.indexOf(batch) == 0
                         && (!acksAll
                                 || cluster.topicInfo()
@@ -223,7 +223,7 @@ final class SimProducer {
         }
     }
 
-    /** Everything before the first open batch was acknowledged, and is not there. */
+    /** The leader lacks batches that were acknowledged before the first open one. */
     private void lost(Batch batch, ErrorCode error) {
         if (acksAll && !cluster.wasGivenUp(partition)) {
             throw new ClientHistory.Violation(
@@ -231,7 +231,7 @@ final class SimProducer {
                     name + " is told " + error + " at sequence " + batch.sequence + " of partition " + partition
                             + ", before which all was acknowledged");
         }
-        world.tally.count("producers that lost what a leader alone had acknowledged");
+        world.events.count("producers that lost what a leader alone had acknowledged");
         producerId = newId();
         nextSequence = 0;
         open.clear();

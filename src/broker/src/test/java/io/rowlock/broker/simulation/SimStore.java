@@ -44,29 +44,29 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     private final InMemoryMetadataStore cluster;
     private final SimStoreConnection line;
     private final LastSeenMetadataFile seen;
-    private final EventCounts tally;
+    private final EventCounts events;
 
-    SimStore(InMemoryMetadataStore store, SimStoreConnection line, LastSeenMetadataFile seen, EventCounts tally) {
+    SimStore(InMemoryMetadataStore store, SimStoreConnection line, LastSeenMetadataFile seen, EventCounts events) {
         super(store);
         this.cluster = store;
         this.line = line;
         this.seen = seen;
-        this.tally = tally;
+        this.events = events;
     }
 
-    /** An answer on its way. */
+    /** A response in flight. */
     private record Answer<T extends @Nullable Object>(
             T value, @Nullable TimelinePosition shown) {}
 
     private <T extends @Nullable Object> CompletionStage<T> ask(
-            Function<InMemoryMetadataStore, CompletionStage<T>> question) {
-        return line.call(() -> put(question)).thenApply(this::take);
+            Function<InMemoryMetadataStore, CompletionStage<T>> request) {
+        return line.call(() -> put(request)).thenApply(this::take);
     }
 
     private <T extends @Nullable Object> CompletionStage<Answer<T>> put(
-            Function<InMemoryMetadataStore, CompletionStage<T>> question) {
+            Function<InMemoryMetadataStore, CompletionStage<T>> request) {
         Way way = new Way();
-        return question.apply(cluster.seenBy(way)).thenApply(value -> new Answer<T>(value, way.shown));
+        return request.apply(cluster.seenBy(way)).thenApply(value -> new Answer<T>(value, way.shown));
     }
 
     private <T extends @Nullable Object> T take(Answer<T> answer) {
@@ -77,7 +77,7 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
         return answer.value();
     }
 
-    /** The store sees at once what the process knows, but the process only later what the store shows. */
+    /** The store sees the process's position at once. The process sees the store's only with the response. */
     private final class Way implements LastSeenMetadata {
         private @Nullable TimelinePosition shown;
 
@@ -169,16 +169,16 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
 
     @Override
     public CompletionStage<Boolean> reportConnectionRefused(
-            int witness, long witnessEpoch, int refusing, long refusingEpoch) {
-        return ask(to -> to.reportConnectionRefused(witness, witnessEpoch, refusing, refusingEpoch));
+            int witness, long reporterEpoch, int refusing, long refusingEpoch) {
+        return ask(to -> to.reportConnectionRefused(witness, reporterEpoch, refusing, refusingEpoch));
     }
 
     @Override
     public CompletionStage<Integer> reportUnresponsive(
-            int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard) {
-        return ask(to -> to.reportUnresponsive(witness, witnessEpoch, silent, silentEpoch, heard)
+            int witness, long reporterEpoch, int silent, long silentEpoch, Set<Integer> heard) {
+        return ask(to -> to.reportUnresponsive(witness, reporterEpoch, silent, silentEpoch, heard)
                 .thenApply(moved -> {
-                    tally.count("partitions taken from silent leaders", moved);
+                    events.count("partitions taken from silent leaders", moved);
                     return moved;
                 }));
     }
@@ -207,7 +207,7 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
 
     @Override
     public CompletionStage<RecoveryAssignment> recoveryAssignment(int nodeId, long brokerEpoch) {
-        tally.count("questions about recovering partitions");
+        events.count("questions about recovering partitions");
         return ask(to -> to.recoveryAssignment(nodeId, brokerEpoch));
     }
 
@@ -226,7 +226,7 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
         return ask(to -> to.reassign(wanted));
     }
 
-    /** Hints may be lost, and here they all are: polling alone has to do. */
+    /** Drops all hints, so polling alone has to work. */
     @Override
     public void onChangeHint(Runnable hint) {}
 }

@@ -19,72 +19,72 @@ final class SimStoreConnection {
     private final SimScheduler world;
     private final SimProcess process;
     private final SimRandom random;
-    private final StoreConditions weather;
+    private final StoreConditions conditions;
     private final int nodeId;
-    private final EventCounts tally;
+    private final EventCounts events;
 
     SimStoreConnection(
             SimScheduler world,
             SimProcess process,
             SimRandom random,
-            StoreConditions weather,
+            StoreConditions conditions,
             int nodeId,
-            EventCounts tally) {
+            EventCounts events) {
         this.world = world;
         this.process = process;
         this.random = random;
-        this.weather = weather;
+        this.conditions = conditions;
         this.nodeId = nodeId;
-        this.tally = tally;
+        this.events = events;
     }
 
-    /** Asks; the question may be carried out although this process hears that nobody knows, or is dead by then. */
-    <T> CompletionStage<T> call(Supplier<CompletionStage<T>> question) {
-        return call(question, world);
+    /** Sends a request. The store may execute it even if this process sees an unknown outcome or has died. */
+    <T> CompletionStage<T> call(Supplier<CompletionStage<T>> request) {
+        return call(request, world);
     }
 
     /**
-     * As {@link #call}, where the store keeps the order, as in a transaction that locks first and takes several statements: it ends with
-     * who began it, unless only the answer is missing.
+     * Like {@link #call}, for a transaction that locks first and so retains its order. It is aborted if its caller is
+     * gone, unless only the response is outstanding.
      */
-    <T> CompletionStage<T> callInOrder(Supplier<CompletionStage<T>> question) {
-        return call(question, process);
+    <T> CompletionStage<T> callInOrder(Supplier<CompletionStage<T>> request) {
+        return call(request, process);
     }
 
-    /** @param way lives as long as the question does */
-    private <T> CompletionStage<T> call(Supplier<CompletionStage<T>> question, Scheduler way) {
+    /** @param way lives as long as the request */
+    private <T> CompletionStage<T> call(Supplier<CompletionStage<T>> request, Scheduler way) {
         CompletableFuture<T> heard = new CompletableFuture<>();
-        way.schedule(micros(), () -> arrive(question, way, heard));
+        way.schedule(micros(), () -> arrive(request, way, heard));
         return heard;
     }
 
-    private <T> void arrive(Supplier<CompletionStage<T>> question, Scheduler way, CompletableFuture<T> heard) {
-        if (weather.isUnreachableFrom(nodeId) || random.chance(weather.lostRequestsPerMille())) {
-            if (weather.isLate(random) && way == world) {
-                // Whoever asked has given up, and the store still comes to it.
-                tally.count("questions answered when nobody waited any more");
+    private <T> void arrive(Supplier<CompletionStage<T>> request, Scheduler way, CompletableFuture<T> heard) {
+        if (conditions.isUnreachableFrom(nodeId) || random.chance(conditions.lostRequestsPerMille())) {
+            if (conditions.isLate(random) && way == world) {
+                // The caller has timed out, but the store still executes the request.
+                events.count("questions answered when nobody waited any more");
                 world.schedule(
                         Duration.ofMillis(1 + random.nextInt(TIMEOUT_MILLIS_MAX)),
-                        () -> question.get().thenAccept(unheard -> {}));
+                        () -> request.get().thenAccept(unheard -> {}));
             } else {
-                tally.count("questions lost");
+                events.count("questions lost");
             }
             fail(heard);
             return;
         }
-        long stall = weather.stallMillis(random);
+        long stall = conditions.stallMillis(random);
         if (stall > 0) {
-            tally.count("stalls of the store");
-            way.schedule(Duration.ofMillis(stall), () -> carryOut(question, heard));
+            events.count("stalls of the store");
+            way.schedule(Duration.ofMillis(stall), () -> carryOut(request, heard));
         } else {
-            carryOut(question, heard);
+            carryOut(request, heard);
         }
     }
 
-    private <T> void carryOut(Supplier<CompletionStage<T>> question, CompletableFuture<T> heard) {
-        CompletionStage<T> answer = question.get();
-        if (weather.isUnreachableFrom(nodeId) || random.chance(weather.lostResponsesPerMille())) {
-            tally.count("replies lost after the commit");
+    private <T> void carryOut(Supplier<CompletionStage<T>> request, CompletableFuture<T> heard) {
+        CompletionStage<T> answer = request.get();
+        if (conditions.isUnreachableFrom(nodeId) || random.chance(conditions.lostResponsesPerMille())) {
+            events.count("replies lost after the commit");
             fail(heard);
             return;
         }

@@ -18,7 +18,7 @@ final class SimThreads {
 
     private SimThreads() {}
 
-    /** @param slowness how many times as long as usual everything takes at the moment */
+    /** @param slowness the current slowdown factor */
     static BrokerThreads of(SimProcess process, SimRandom random, IntSupplier slowness) {
         Executor disk = pool(process, random, DISK_MICROS, slowness);
         return new BrokerThreads(

@@ -29,10 +29,10 @@ final class SimWorld {
     final SimNetwork network;
     final InMemoryMetadataStore store;
     final InMemoryGroupStore groupStore;
-    final StoreConditions weather = new StoreConditions();
-    final EventCounts tally = new EventCounts();
+    final StoreConditions conditions = new StoreConditions();
+    final EventCounts events = new EventCounts();
     final Map<String, String> settings;
-    /** Whether there are groups, which cost every node several looks at the store a second. */
+    /** Whether the cluster has groups, which cost each node several store calls per second. */
     final boolean hasGroups;
 
     private final long seed;
@@ -52,7 +52,7 @@ final class SimWorld {
         this.hasGroups = chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
     }
 
-    /** What nodes are set to that start now. */
+    /** The durability setting of nodes that start now. */
     Durability durability() {
         return durability;
     }
@@ -71,19 +71,19 @@ final class SimWorld {
         return "node-" + nodeId;
     }
 
-    /** Chance for one part of it by {@code name}: what other parts draw, or that there are others, does not change it. */
+    /** An independent random source for the part {@code name}, which other parts cannot affect. */
     SimRandom chanceOf(String name) {
         return new SimRandom(new SimRandom(seed).nextLong() + name.hashCode());
     }
 
-    /** Tells of what happens, where {@code -Drowlock.simulation.story=true} asks for it: best with one seed alone. */
+    /** Prints an event if {@code -Drowlock.simulation.story=true} is set. Best used with a single seed. */
     void trace(Supplier<String> what) {
         if (STORY) {
             System.out.println(nowMillis() + " ms: " + what.get());
         }
     }
 
-    /** Runs what a stage of a future would otherwise keep the failure of to itself. */
+    /** Records a failure that a future's stage would otherwise swallow. */
     void watched(Runnable task) {
         try {
             task.run();
@@ -92,7 +92,7 @@ final class SimWorld {
         }
     }
 
-    /** Fails with what failed out of sight. */
+    /** Throws the first recorded failure. */
     void requireNoFailure() {
         if (!failures.isEmpty()) {
             throw new AssertionError(failures.get(0).getMessage(), failures.get(0));

@@ -14,7 +14,7 @@ abstract class SteppedCluster {
     final SimCluster cluster = new SimCluster(world, 3);
     private final ReplicaInvariants replicas = new ReplicaInvariants(cluster);
 
-    /** The topic's first, as the store has it. */
+    /** The store's state of the first partition. */
     final PartitionInfo partition() {
         return cluster.topicInfo().partitions().get(0);
     }

@@ -14,12 +14,12 @@ final class StoreConditions {
     private int stallsPerMille;
     private int lostPerMille;
 
-    /** Nobody reaches it. */
+    /** Makes the store unreachable for all nodes. */
     void setDown(boolean isAway) {
         away = isAway;
     }
 
-    /** One node does not reach it. */
+    /** Makes the store unreachable for one node. */
     void cutOff(int nodeId) {
         cutOff.add(nodeId);
     }
@@ -55,12 +55,12 @@ final class StoreConditions {
         return lostPerMille;
     }
 
-    /** Whether a question whose asker was cut off is dealt with all the same, when it is free of a lock that it waited for. */
+    /** Whether a request of a disconnected caller still runs, as after it waited for a lock. */
     boolean isLate(SimRandom random) {
         return random.chance(LATE_PER_MILLE);
     }
 
-    /** How long this question takes longer than usual. */
+    /** The extra latency of this request. */
     long stallMillis(SimRandom random) {
         return random.chance(stallsPerMille) ? 1 + random.nextInt(STALL_MILLIS_MAX) : 0;
     }

@@ -5,70 +5,72 @@ import java.util.List;
 
 /** Faults of the store and of the connections to it. */
 final class StoreFaults {
-    private static final int AWAY_MILLIS_MAX = 8_000;
+    private static final int DOWN_MILLIS_MAX = 8_000;
     private static final int CUT_MILLIS_MAX = 6_000;
     private static final int PER_MILLE_MAX = 200;
     private static final int WITH_ALL_NODES_PER_MILLE = 400;
 
     private StoreFaults() {}
 
-    /** Nobody reaches it. */
-    static void outage(FaultWindow trouble, SimNode any) {
-        trouble.world.tally.count("outages of the store");
-        trouble.world.weather.setDown(true);
-        trouble.later(AWAY_MILLIS_MAX, () -> trouble.world.weather.setDown(false));
+    /** Makes the store unreachable for all nodes. */
+    static void outage(FaultWindow window, SimNode any) {
+        window.world.events.count("outages of the store");
+        window.world.conditions.setDown(true);
+        window.later(DOWN_MILLIS_MAX, () -> window.world.conditions.setDown(false));
     }
 
-    static void cutOff(FaultWindow trouble, SimNode node) {
-        trouble.world.tally.count("nodes cut from the store");
-        trouble.world.weather.cutOff(node.id);
-        trouble.later(CUT_MILLIS_MAX, () -> trouble.world.weather.reach(node.id));
+    static void cutOff(FaultWindow window, SimNode node) {
+        window.world.events.count("nodes cut from the store");
+        window.world.conditions.cutOff(node.id);
+        window.later(CUT_MILLIS_MAX, () -> window.world.conditions.reach(node.id));
     }
 
-    /** Some of what is asked takes seconds, and some of it is lost on the way there or back. */
-    static void degrade(FaultWindow trouble, SimNode any) {
-        trouble.world.weather.setStalls(trouble.random.nextInt(PER_MILLE_MAX));
-        trouble.world.weather.setLosses(trouble.random.nextInt(PER_MILLE_MAX));
-        trouble.later(AWAY_MILLIS_MAX, () -> {
-            trouble.world.weather.setStalls(0);
-            trouble.world.weather.setLosses(0);
+    /** Delays some requests by seconds, and loses some requests and responses. */
+    static void degrade(FaultWindow window, SimNode any) {
+        window.world.conditions.setStalls(window.random.nextInt(PER_MILLE_MAX));
+        window.world.conditions.setLosses(window.random.nextInt(PER_MILLE_MAX));
+        window.later(DOWN_MILLIS_MAX, () -> {
+            window.world.conditions.setStalls(0);
+            window.world.conditions.setLosses(0);
         });
     }
 
     /**
-     * It fails over to an older copy of itself. Only where acknowledged means synced: else the lost part may be all that knew what
-     * a power loss took, or an older copy of a disk, and then nobody leaves it to an operator who leads. Sometimes all nodes are killed with it, so that what they
-     * knew of the lost part is in their files alone; but only if all knew it, since the first to start believes the store else.
+     * Fails over to an older copy of the store. This runs only if all acknowledged records are synced and no disk was
+     * restored. Otherwise the lost metadata might be the only record that a replica is incomplete.
+     *
+     * <p>Sometimes all nodes are killed too, so that only their files show the lost versions. That needs every node to
+     * have seen the latest version, because the first node to start would otherwise trust the store.
      */
-    static void restoreBackup(FaultWindow trouble, SimNode any) {
-        if (isSafe(trouble)) {
-            Runnable restore = trouble.world.store.backUp();
-            List<List<Integer>> replicas = replicas(trouble);
-            trouble.laterUnlessOver(AWAY_MILLIS_MAX, () -> {
-                if (!isSafe(trouble)) {
+    static void restoreBackup(FaultWindow window, SimNode any) {
+        if (isSafe(window)) {
+            Runnable restore = window.world.store.backUp();
+            List<List<Integer>> replicas = replicas(window);
+            window.laterUnlessOver(DOWN_MILLIS_MAX, () -> {
+                if (!isSafe(window)) {
                     return;
                 }
-                if (!replicas.equals(replicas(trouble))) {
-                    trouble.world.tally.count("stores put back to before a move");
+                if (!replicas.equals(replicas(window))) {
+                    window.world.events.count("stores put back to before a move");
                 }
-                if (trouble.random.chance(WITH_ALL_NODES_PER_MILLE) && trouble.cluster.allNodesCaughtUp()) {
-                    trouble.world.tally.count("stores put back under nodes that start anew");
-                    trouble.cluster.nodes.forEach(node -> {
+                if (window.random.chance(WITH_ALL_NODES_PER_MILLE) && window.cluster.allNodesCaughtUp()) {
+                    window.world.events.count("stores put back under nodes that start anew");
+                    window.cluster.nodes.forEach(node -> {
                         node.kill();
-                        trouble.startLater(node);
+                        window.startLater(node);
                     });
                 }
-                trouble.cluster.restoreStore(restore);
+                window.cluster.restoreStore(restore);
             });
         }
     }
 
-    private static boolean isSafe(FaultWindow trouble) {
-        return !trouble.world.everUnsynced() && trouble.world.tally.of("disks put back to an older copy") == 0;
+    private static boolean isSafe(FaultWindow window) {
+        return !window.world.everUnsynced() && window.world.events.of("disks put back to an older copy") == 0;
     }
 
-    private static List<List<Integer>> replicas(FaultWindow trouble) {
-        return trouble.cluster.topicInfo().partitions().stream()
+    private static List<List<Integer>> replicas(FaultWindow window) {
+        return window.cluster.topicInfo().partitions().stream()
                 .map(PartitionInfo::replicas)
                 .toList();
     }

@@ -82,7 +82,7 @@ class PostgresElectionTest {
         }
     }
 
-    private Set<Integer> depose(int by) throws Exception {
+    private Set<Integer> fence(int by) throws Exception {
         return Wait.result(store.fenceExpiredNodes(by, epoch(by)));
     }
 
@@ -118,7 +118,7 @@ class PostgresElectionTest {
     @Test
     void checksWithoutWorkTakeNoLock() throws Exception {
         Connection holder = holding("SELECT 1 FROM rowlock.cluster FOR UPDATE");
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         assertThat(Wait.result(store.reportConnectionRefused(2, epoch(2), 1, epoch(1))))
                 .isFalse();
         commit(holder);
@@ -131,11 +131,11 @@ class PostgresElectionTest {
         Wait.result(store.reportConnectionRefused(2, epoch(2), 1, epoch(1)));
         Connection renewal = holding("UPDATE rowlock.node_lease SET renewed_at = clock_timestamp(),"
                 + " lease_until = clock_timestamp() + interval '1 minute' WHERE node_id = 1");
-        assertThat(depose(2)).isEmpty();
+        assertThat(fence(2)).isEmpty();
         assertThat(Wait.result(store.reportConnectionRefused(3, epoch(3), 1, epoch(1))))
                 .isFalse();
         commit(renewal);
-        assertThat(depose(2)).isEmpty();
+        assertThat(fence(2)).isEmpty();
         assertThat(image().nodes()).allMatch(node -> node.state() == NodeState.ACTIVE);
     }
 
@@ -160,11 +160,11 @@ class PostgresElectionTest {
     void aClockThatGoesBackFencesOnlyDeadNodes() throws Exception {
         outlive(1, 2, 3);
         TestDatabase.ageLeases(dataSource, TTL.multipliedBy(-10));
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         renew(1);
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         outlive(1, 2);
-        assertThat(depose(1)).containsExactly(3);
+        assertThat(fence(1)).containsExactly(3);
         assertThat(TestDatabase.ask(dataSource, "SELECT state || ' ' || alive FROM rowlock.v_leases WHERE node_id = 3"))
                 .isEqualTo("FENCED false");
     }
@@ -189,11 +189,11 @@ class PostgresElectionTest {
         for (int id = 2; id <= 10; id++) {
             elections.add(store.fenceExpiredNodes(id, epoch(id)).toCompletableFuture());
         }
-        List<Integer> deposed = new ArrayList<>();
+        List<Integer> fenced = new ArrayList<>();
         for (CompletableFuture<Set<Integer>> election : elections) {
-            deposed.addAll(Wait.result(election));
+            fenced.addAll(Wait.result(election));
         }
-        assertThat(deposed).containsExactlyInAnyOrder(1, 11, 12);
+        assertThat(fenced).containsExactlyInAnyOrder(1, 11, 12);
         assertThat(TestDatabase.ask(
                         dataSource,
                         "SELECT count(*) FROM rowlock.topic_partition WHERE leader = 2 AND leader_epoch = 1"
@@ -212,7 +212,7 @@ class PostgresElectionTest {
         renew(2);
         renew(3);
         outlive(2, 3);
-        assertThat(depose(2)).containsExactly(1);
+        assertThat(fence(2)).containsExactly(1);
         assertThat(TestDatabase.ask(
                         dataSource,
                         "SELECT count(*) FILTER (WHERE leader = 2) || ' ' || count(*) FILTER (WHERE leader = 3)"
@@ -253,7 +253,7 @@ class PostgresElectionTest {
             renew(3);
             outlive(2, 3);
             long start = System.nanoTime();
-            assertThat(depose(2)).containsExactly(1);
+            assertThat(fence(2)).containsExactly(1);
             millis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
             assertThat(TestDatabase.ask(dataSource, "SELECT count(*) FROM rowlock.topic_partition WHERE leader = 2"))
                     .isEqualTo("60000");
@@ -267,7 +267,7 @@ class PostgresElectionTest {
         Wait.result(store.createTopics(topics(1, 1, List.of(1, 2))));
         Wait.result(store.createTopics(topics(1, 1, List.of(1))));
         outlive(2, 3);
-        depose(3);
+        fence(3);
         assertThat(TestDatabase.ask(dataSource, "SELECT state || ' ' || alive FROM rowlock.v_leases WHERE node_id = 1"))
                 .isEqualTo("FENCED false");
         assertThat(TestDatabase.ask(

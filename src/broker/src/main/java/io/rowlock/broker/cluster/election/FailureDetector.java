@@ -140,13 +140,13 @@ public final class FailureDetector implements PeerObserver {
     @Override
     public void onConnectionRefused(int nodeId) {
         NodeInfo node = image.get().node(nodeId);
-        Long knownEpoch = connectedEpochs.get(nodeId);
+        Long connectedEpoch = connectedEpochs.get(nodeId);
         if (leaseChecks.isClosed()
                 || nodeId == membership.nodeId()
                 || node == null
                 || !node.isActive()
-                || knownEpoch == null
-                || knownEpoch != node.brokerEpoch()) {
+                || connectedEpoch == null
+                || connectedEpoch != node.brokerEpoch()) {
             return;
         }
         if (isDue(nodeId, new LastReport(node.brokerEpoch(), clock.monotonicNanos()))) {

@@ -46,6 +46,7 @@ final class FencingRules {
         return expired;
     }
 
+    /** Checks the leases again under the cluster lock, and fences the nodes that are still expired. Returns their ids. */
     static Set<Integer> fenceExpired(MetadataTransaction tx, int caller, long callerEpoch) {
         // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
         Set<Integer> locked = tx.read().tryLockLeases(expired(tx.read().nodes(), caller, callerEpoch));
@@ -67,6 +68,7 @@ final class FencingRules {
         }
     }
 
+    /** Counts the reports that the peer refuses connections. Changes nothing, so it can run without the lock. */
     static Verdict verdict(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
         List<PeerReport> reports = tx.read().refusals();
         Nodes nodes = tx.read().nodes();
@@ -149,11 +151,12 @@ final class FencingRules {
     }
 
     private static void fence(
-            MetadataTransaction tx, Nodes nodes, Set<Integer> fenced, int by, FencingRecorded.Cause cause) {
+            MetadataTransaction tx, Nodes nodes, Set<Integer> fenced, int fencedBy, FencingRecorded.Cause cause) {
         int changedPartitions = leave(tx, nodes, fenced, NodeState.FENCED);
-        tx.add(new FencingRecorded(fenced, by, cause, changedPartitions));
+        tx.add(new FencingRecorded(fenced, fencedBy, cause, changedPartitions));
     }
 
+    /** Ends the registrations, and elects new leaders for their partitions. Returns the number of changed partitions. */
     private static int leave(MetadataTransaction tx, Nodes nodes, Set<Integer> leaving, NodeState state) {
         tx.add(new NodesLeft(leaving, state));
         IntPredicate staying = id -> nodes.isActive(id) && !leaving.contains(id);

@@ -116,6 +116,7 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
 
     @Override
     public CompletionStage<Set<Integer>> fenceExpiredNodes(int nodeId, long brokerEpoch) {
+        // Every node polls this and rarely finds an expired lease, so the first check takes no lock.
         return transact(Mode.UNLOCKED, tx -> FencingRules.expired(tx.read().nodes(), nodeId, brokerEpoch))
                 .thenCompose(expired -> expired.isEmpty()
                         ? CompletableFuture.completedFuture(expired)

@@ -48,9 +48,9 @@ class FailureDetectorTest {
 
     private static final Duration TTL = ShortLease.TTL;
     /** One look for lapsed leases, with its jitter, and the poll that tells of it. */
-    private static final Duration A_LOOK = FailureDetector.INTERVAL.multipliedBy(2);
+    private static final Duration ONE_CHECK = FailureDetector.INTERVAL.multipliedBy(2);
 
-    private static final Duration ANSWER_PAUSE = Duration.ofMillis(500);
+    private static final Duration FETCH_MAX_WAIT = Duration.ofMillis(500);
 
     private final ManualTime time = new ManualTime();
     private final FixedRandom random = new FixedRandom();
@@ -70,7 +70,7 @@ class FailureDetectorTest {
             membership = new Membership(line, time, time, node(id, new UUID(id, id)), this);
             metadata = new MetadataCache(line, time, time, Duration.ofMillis(100));
             IsolatedLeaderDetector silentPeers =
-                    new IsolatedLeaderDetector(membership, line, metadata::image, () -> ANSWER_PAUSE, time, time);
+                    new IsolatedLeaderDetector(membership, line, metadata::image, () -> FETCH_MAX_WAIT, time, time);
             elections = new FailureDetector(membership, line, metadata::image, silentPeers, time, time, random);
             Wait.result(membership.join());
             metadata.start();
@@ -116,7 +116,7 @@ class FailureDetectorTest {
         private final InMemoryMetadataStore leadership;
         boolean cut;
         int looks;
-        int testimonies;
+        int peerReports;
 
         Line(InMemoryMetadataStore store) {
             super(store);
@@ -150,15 +150,15 @@ class FailureDetectorTest {
 
         @Override
         public CompletionStage<Boolean> reportConnectionRefused(
-                int witness, long witnessEpoch, int refusing, long refusingEpoch) {
-            testimonies++;
-            return cut ? lost() : leadership.reportConnectionRefused(witness, witnessEpoch, refusing, refusingEpoch);
+                int witness, long reporterEpoch, int refusing, long refusingEpoch) {
+            peerReports++;
+            return cut ? lost() : leadership.reportConnectionRefused(witness, reporterEpoch, refusing, refusingEpoch);
         }
 
         @Override
         public CompletionStage<Integer> reportUnresponsive(
-                int witness, long witnessEpoch, int silent, long silentEpoch, Set<Integer> heard) {
-            return cut ? lost() : leadership.reportUnresponsive(witness, witnessEpoch, silent, silentEpoch, heard);
+                int witness, long reporterEpoch, int silent, long silentEpoch, Set<Integer> heard) {
+            return cut ? lost() : leadership.reportUnresponsive(witness, reporterEpoch, silent, silentEpoch, heard);
         }
 
         @Override
@@ -238,7 +238,7 @@ class FailureDetectorTest {
         member(1).die();
         time.advance(TTL.multipliedBy(3).dividedBy(4).minus(Duration.ofMillis(1)));
         assertThat(partition(2).leader()).isEqualTo(1);
-        time.advance(TTL.dividedBy(4).plus(A_LOOK));
+        time.advance(TTL.dividedBy(4).plus(ONE_CHECK));
 
         assertThat(partition(2).leader()).isEqualTo(2);
         assertThat(partition(2).leaderEpoch()).isGreaterThan(epoch);
@@ -248,7 +248,7 @@ class FailureDetectorTest {
     @Test
     void aDisconnectedNodeRejoinsByItself() {
         member(1).line.cut = true;
-        time.advance(TTL.plus(A_LOOK));
+        time.advance(TTL.plus(ONE_CHECK));
         assertThat(partition(2).leader()).isEqualTo(2);
         assertThat(member(1).heard).containsExactly("lapsed");
 
@@ -277,7 +277,7 @@ class FailureDetectorTest {
         member(1).die();
         time.advance(Duration.ofMinutes(1));
         members.values().forEach(each -> each.line.cut = false);
-        time.advance(TTL.plus(TTL.dividedBy(2)).plus(A_LOOK));
+        time.advance(TTL.plus(TTL.dividedBy(2)).plus(ONE_CHECK));
 
         assertThat(partition(2).leader()).isEqualTo(2);
     }
@@ -300,18 +300,18 @@ class FailureDetectorTest {
     void aRegistrationThatWasNeverReachedIsNotReported() {
         Member two = member(2);
         two.elections.onConnectionRefused(1);
-        assertThat(two.line.testimonies).isZero();
+        assertThat(two.line.peerReports).isZero();
 
         two.elections.onConnected(1);
         member(1).die();
         members.put(1, new Member(1));
         time.advance(Duration.ofMillis(200));
         two.elections.onConnectionRefused(1);
-        assertThat(two.line.testimonies).isZero();
+        assertThat(two.line.peerReports).isZero();
 
         two.elections.onConnected(1);
         two.elections.onConnectionRefused(1);
-        assertThat(two.line.testimonies).isEqualTo(1);
+        assertThat(two.line.peerReports).isEqualTo(1);
     }
 
     @Test
@@ -325,7 +325,7 @@ class FailureDetectorTest {
         one.die();
         two.elections.onConnectionRefused(1);
 
-        assertThat(two.line.testimonies).isZero();
+        assertThat(two.line.peerReports).isZero();
     }
 
     @Test
@@ -335,10 +335,10 @@ class FailureDetectorTest {
         two.elections.onConnectionRefused(1);
         time.advance(FailureDetector.REPORT_INTERVAL.minusNanos(1));
         two.elections.onConnectionRefused(1);
-        assertThat(two.line.testimonies).isEqualTo(1);
+        assertThat(two.line.peerReports).isEqualTo(1);
         time.advance(Duration.ofNanos(1));
         two.elections.onConnectionRefused(1);
-        assertThat(two.line.testimonies).isEqualTo(2);
+        assertThat(two.line.peerReports).isEqualTo(2);
     }
 
     @Test
@@ -346,7 +346,7 @@ class FailureDetectorTest {
         for (int id = 2; id <= 3; id++) {
             member(id).die();
         }
-        time.advance(TTL.plus(A_LOOK));
+        time.advance(TTL.plus(ONE_CHECK));
         int looks = member(1).line.looks;
         assertThat(looks).isPositive();
         time.advance(TTL.multipliedBy(10));
@@ -363,7 +363,7 @@ class FailureDetectorTest {
         Member back = new Member(1);
         time.advance(TTL.minus(Duration.ofMillis(1)));
         assertThat(back.line.looks).isZero();
-        time.advance(A_LOOK);
+        time.advance(ONE_CHECK);
         assertThat(back.line.looks).isPositive();
         assertThat(Objects.requireNonNull(back.metadata.image().node(2)).isActive())
                 .isFalse();

@@ -34,10 +34,10 @@ import org.junit.jupiter.api.Test;
 /** Three nodes with valid leases, of which node 1 leads. Each test decides which peers respond. */
 class IsolatedLeaderDetectorTest {
 
-    private static final Duration ANSWER_PAUSE = IsolatedLeaderDetector.INTERVAL;
-    private static final Duration PATIENCE = ShortLease.TTL.plus(ANSWER_PAUSE);
+    private static final Duration FETCH_MAX_WAIT = IsolatedLeaderDetector.INTERVAL;
+    private static final Duration PATIENCE = ShortLease.TTL.plus(FETCH_MAX_WAIT);
     /** Until a look comes, and the poll that tells of what came of it. */
-    private static final Duration A_LOOK = IsolatedLeaderDetector.INTERVAL.multipliedBy(3);
+    private static final Duration ONE_CHECK = IsolatedLeaderDetector.INTERVAL.multipliedBy(3);
 
     private final ManualTime time = new ManualTime();
     private final InMemoryMetadataStore cluster = new InMemoryMetadataStore(time, new FixedRandom());
@@ -59,14 +59,14 @@ class IsolatedLeaderDetectorTest {
                     cluster, time, time, node(id, new UUID(id, id)), new ControlledShutdownTest.Silent());
             Wait.result(member.join());
             IsolatedLeaderDetector peers =
-                    new IsolatedLeaderDetector(member, counting, metadata::image, () -> ANSWER_PAUSE, time, time);
+                    new IsolatedLeaderDetector(member, counting, metadata::image, () -> FETCH_MAX_WAIT, time, time);
             peers.start();
             nodes.put(id, peers);
         }
         Wait.result(cluster.createTopics(
                 List.of(new NewTopic(new UUID(7, 7), "orders", false, List.of(List.of(1, 2, 3)), Map.of()))));
         metadata.start();
-        pass(PATIENCE.plus(A_LOOK), Set.of(1, 3), Set.of(1, 2));
+        pass(PATIENCE.plus(ONE_CHECK), Set.of(1, 3), Set.of(1, 2));
         assertThat(leader()).isEqualTo(1);
     }
 
@@ -96,13 +96,13 @@ class IsolatedLeaderDetectorTest {
         pass(PATIENCE.minus(IsolatedLeaderDetector.INTERVAL), Set.of(3), Set.of(2));
         assertThat(leader()).isEqualTo(1);
         assertThat(peers(2).needsConnection(1)).isTrue();
-        pass(A_LOOK, Set.of(3), Set.of(2));
+        pass(ONE_CHECK, Set.of(3), Set.of(2));
         assertThat(leader()).isEqualTo(2);
     }
 
     @Test
     void aLeaderIsSilentOnlyUntilItResponds() {
-        pass(PATIENCE.plus(A_LOOK), Set.of(3), Set.of(1, 2));
+        pass(PATIENCE.plus(ONE_CHECK), Set.of(3), Set.of(1, 2));
         assertThat(leader()).isEqualTo(1);
         assertThat(peers(2).isAnySilent()).isTrue();
         assertThat(peers(2).needsConnection(3))
@@ -118,7 +118,7 @@ class IsolatedLeaderDetectorTest {
     /** The store looks through all partitions for each word, and a link may stay cut for days. */
     @Test
     void aReportWithoutEffectIsNotRepeatedInEachCheck() {
-        pass(PATIENCE.plus(A_LOOK), Set.of(3), Set.of(1, 2));
+        pass(PATIENCE.plus(ONE_CHECK), Set.of(3), Set.of(1, 2));
         assertThat(said).isPositive();
         said = 0;
         int times = 10;
@@ -143,12 +143,12 @@ class IsolatedLeaderDetectorTest {
     /** Or it would lead again where it hears the others and they do not hear it. */
     @Test
     void theFormerLeaderIsReportedUntilItResponds() {
-        pass(PATIENCE.plus(A_LOOK), Set.of(3), Set.of(2));
+        pass(PATIENCE.plus(ONE_CHECK), Set.of(3), Set.of(2));
         assertThat(leader()).isEqualTo(2);
         assertThat(bringBack()).isEqualTo(ElectionOutcome.PREFERRED_NOT_AVAILABLE);
         pass(PATIENCE.multipliedBy(3), Set.of(3), Set.of(2));
         assertThat(bringBack()).isEqualTo(ElectionOutcome.PREFERRED_NOT_AVAILABLE);
-        pass(LeadershipStore.PEER_REPORT_TTL.plus(A_LOOK), Set.of(1, 3), Set.of(1, 2));
+        pass(LeadershipStore.PEER_REPORT_TTL.plus(ONE_CHECK), Set.of(1, 3), Set.of(1, 2));
         assertThat(bringBack()).isEqualTo(ElectionOutcome.ELECTED);
     }
 

@@ -6,27 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.MetadataCache;
-import io.rowlock.broker.cluster.membership.ControlledShutdownTest.Silent;
-import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.membership.ControlledShutdownTest.Silent;
+import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.NewTopic;
-import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Node 1, the preferred leader, returns after a controlled shutdown. */
@@ -65,7 +59,8 @@ class PreferredLeaderElectionsTest {
             List<IsrChange.Member> both = List.of(
                     new IsrChange.Member(2, IsrChange.Member.UNCHECKED), new IsrChange.Member(1, first.brokerEpoch()));
             List<IsrChange> changes = partitions().stream()
-                    .map(p -> new IsrChange(new PartitionId(TOPIC, p.index()), p.leaderEpoch(), p.partitionEpoch(), both))
+                    .map(p ->
+                            new IsrChange(new PartitionId(TOPIC, p.index()), p.leaderEpoch(), p.partitionEpoch(), both))
                     .toList();
             Wait.result(cluster.alterIsr(2, second.brokerEpoch(), changes));
         }

@@ -57,7 +57,7 @@ class SelfFencingCheckTest {
         Wait.result(member.join());
     }
 
-    private void deposeWithoutAWayBack() {
+    private void fenceWithoutRejoin() {
         Wait.result(cluster.releaseLease(1, member.brokerEpoch()));
         line.cut = true;
         time.advance(TTL.dividedBy(4));
@@ -67,7 +67,7 @@ class SelfFencingCheckTest {
     @Test
     void aFencedNodeCountsAsFencedUntilItRegistersAgain() {
         Wait.result(cluster.register(node(2, new UUID(2, 2))));
-        deposeWithoutAWayBack();
+        fenceWithoutRejoin();
         assertThat(verdicts.mayBeFenced()).isTrue();
         time.advance(TTL.multipliedBy(10));
         assertThat(verdicts.mayBeFenced()).isTrue();
@@ -78,7 +78,7 @@ class SelfFencingCheckTest {
 
     @Test
     void aSingleNodeNeverCountsAsFenced() {
-        deposeWithoutAWayBack();
+        fenceWithoutRejoin();
         time.advance(TTL.multipliedBy(10));
         assertThat(verdicts.mayBeFenced()).isFalse();
     }

@@ -67,7 +67,7 @@ class LeaseRenewerTest {
             time.advance(TTL.dividedBy(4));
             assertThat(keeper.isHeld()).isTrue();
         }
-        assertThat(store.questions).isEqualTo(100);
+        assertThat(store.requests).isEqualTo(100);
         assertThat(heard).isEmpty();
     }
 
@@ -85,7 +85,7 @@ class LeaseRenewerTest {
                 new Recorder());
         late.start();
         time.advance(Duration.ZERO);
-        assertThat(store.questions).isEqualTo(1);
+        assertThat(store.requests).isEqualTo(1);
     }
 
     @Test
@@ -133,7 +133,7 @@ class LeaseRenewerTest {
         store.hold();
         time.advance(TTL.dividedBy(4)); // asked at a quarter, answered at three
         time.advance(TTL.dividedBy(2));
-        assertThat(store.questions).isEqualTo(1);
+        assertThat(store.requests).isEqualTo(1);
         store.release();
         // Confirmed until one ttl after the question.
         store.cut();
@@ -159,7 +159,7 @@ class LeaseRenewerTest {
         assertThat(heard).containsExactly("deposed: REPLACED");
         assertThat(keeper.isHeld()).isFalse();
         assertThat(keeper.state()).isEqualTo(new LeaseState.Ended(LeaseRenewal.REPLACED));
-        assertThat(store.questions).isEqualTo(1);
+        assertThat(store.requests).isEqualTo(1);
     }
 
     @Test
@@ -176,7 +176,7 @@ class LeaseRenewerTest {
     void stopsRenewingWhenClosed() {
         keeper.close();
         time.advance(TTL.multipliedBy(3));
-        assertThat(store.questions).isZero();
+        assertThat(store.requests).isZero();
         assertThat(heard).isEmpty();
     }
 

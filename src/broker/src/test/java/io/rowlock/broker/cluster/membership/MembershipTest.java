@@ -55,12 +55,12 @@ class MembershipTest {
     private static final class Line extends ForwardingStore {
         boolean cut;
         boolean rejectsRenewals;
-        boolean losesAnswers;
+        boolean losesResponses;
         int registrations;
         Set<UUID> lacking = Set.of();
         boolean lacksAny;
-        boolean holdsAnswers;
-        final List<Runnable> heldAnswers = new ArrayList<>();
+        boolean holdsResponses;
+        final List<Runnable> heldResponses = new ArrayList<>();
 
         Line(MetadataStore store) {
             super(store);
@@ -84,12 +84,12 @@ class MembershipTest {
                 return lost;
             }
             CompletionStage<RegistrationResult> answer = super.register(node);
-            if (holdsAnswers) {
+            if (holdsResponses) {
                 CompletableFuture<RegistrationResult> held = new CompletableFuture<>();
-                heldAnswers.add(() -> held.complete(Wait.result(answer)));
+                heldResponses.add(() -> held.complete(Wait.result(answer)));
                 return held;
             }
-            return losesAnswers ? lost : answer;
+            return losesResponses ? lost : answer;
         }
     }
 
@@ -126,7 +126,7 @@ class MembershipTest {
     }
 
     /** As an election deposes it: its registration is over. */
-    private void depose() {
+    private void fence() {
         Wait.result(cluster.releaseLease(1, member.brokerEpoch()));
     }
 
@@ -148,7 +148,7 @@ class MembershipTest {
     @Test
     void registersAgainAfterFencing() {
         long first = member.brokerEpoch();
-        depose();
+        fence();
         nextRenewal();
 
         assertThat(member.brokerEpoch()).isGreaterThan(first);
@@ -165,7 +165,7 @@ class MembershipTest {
         member.beginShutdown();
         nextRenewal();
         assertThat(member.isHeld()).isTrue();
-        depose();
+        fence();
         time.advance(TTL.multipliedBy(2));
 
         assertThat(member.brokerEpoch()).isEqualTo(first);
@@ -176,7 +176,7 @@ class MembershipTest {
 
     @Test
     void renewsTheLeaseOfTheNewRegistration() {
-        depose();
+        fence();
         nextRenewal();
         long second = member.brokerEpoch();
         time.advance(TTL.multipliedBy(10));
@@ -189,7 +189,7 @@ class MembershipTest {
     void isNotSteadyForOneLeaseAfterRejoining() {
         time.advance(TTL.multipliedBy(2));
         assertThat(member.isSteady()).isTrue();
-        depose();
+        fence();
         nextRenewal();
         assertThat(member.isSteady()).isFalse();
         time.advance(TTL.minusNanos(1));
@@ -200,7 +200,7 @@ class MembershipTest {
 
     @Test
     void retriesUntilTheRegistrationSucceeds() {
-        depose();
+        fence();
         line.cut = true;
         nextRenewal();
         assertThat(member.isHeld()).isFalse();
@@ -218,10 +218,10 @@ class MembershipTest {
 
     @Test
     void registersAgainAfterALostResponse() {
-        depose();
-        line.losesAnswers = true;
+        fence();
+        line.losesResponses = true;
         nextRenewal();
-        line.losesAnswers = false;
+        line.losesResponses = false;
         nextRenewal();
 
         time.advance(TTL.multipliedBy(2));
@@ -231,7 +231,7 @@ class MembershipTest {
 
     @Test
     void isReplacedByAnotherDirectoryThatTookTheIdMeanwhile() {
-        depose();
+        fence();
         Wait.result(cluster.register(node(1, new UUID(2, 2))));
         int before = line.registrations;
         nextRenewal();
@@ -256,7 +256,7 @@ class MembershipTest {
 
     @Test
     void isReplacedWhenAnotherDirectoryTakesTheIdBeforeItDoesSo() {
-        depose();
+        fence();
         line.cut = true;
         nextRenewal();
         Wait.result(cluster.register(node(1, new UUID(2, 2))));
@@ -271,7 +271,7 @@ class MembershipTest {
 
     @Test
     void doesNotRejoinOnceClosed() {
-        depose();
+        fence();
         line.cut = true;
         nextRenewal();
         member.close();
@@ -285,7 +285,7 @@ class MembershipTest {
 
     @Test
     void releasesTheLeaseOfItsLatestRegistration() {
-        depose();
+        fence();
         nextRenewal();
         Wait.result(member.leave());
 
@@ -297,13 +297,13 @@ class MembershipTest {
     void concurrentJoinsRegisterOnce() {
         Membership slow = new Membership(line, time, time, node(2, DIRECTORY), new Recorder());
         int before = line.registrations;
-        line.holdsAnswers = true;
+        line.holdsResponses = true;
         CompletionStage<RegistrationResult> first = slow.join();
         time.advance(Duration.ofSeconds(60));
         CompletionStage<RegistrationResult> second = slow.join();
         // In the worst order, if there were two: the latest first.
-        for (int i = line.heldAnswers.size() - 1; i >= 0; i--) {
-            line.heldAnswers.get(i).run();
+        for (int i = line.heldResponses.size() - 1; i >= 0; i--) {
+            line.heldResponses.get(i).run();
         }
         time.advance(TTL.multipliedBy(2));
 
@@ -362,11 +362,11 @@ class MembershipTest {
         line.cut = true;
         assertThat(process(copy).join().toCompletableFuture()).isCompletedExceptionally();
         line.cut = false;
-        line.losesAnswers = true;
+        line.losesResponses = true;
         Membership older = process(copy);
         assertThat(older.join().toCompletableFuture()).isCompletedExceptionally();
         assertThat(line.lacksAny).isTrue();
-        line.losesAnswers = false;
+        line.losesResponses = false;
         Wait.result(older.join());
         assertThat(line.lacksAny).isTrue();
         Wait.result(process(copy).join());
@@ -415,9 +415,9 @@ class MembershipTest {
     void aCrashDuringRegistrationLeavesTheDirectoryIntact() throws IOException {
         SimDisk disk = new SimDisk(1);
         Wait.result(process(disk).join());
-        line.losesAnswers = true;
+        line.losesResponses = true;
         assertThat(process(disk).join().toCompletableFuture()).isCompletedExceptionally();
-        line.losesAnswers = false;
+        line.losesResponses = false;
         Wait.result(process(disk).join());
         assertThat(line.lacksAny).isFalse();
     }

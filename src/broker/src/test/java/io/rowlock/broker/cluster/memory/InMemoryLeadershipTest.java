@@ -33,7 +33,7 @@ class InMemoryLeadershipTest extends FeatureLevelsContract {
         time.advance(duration);
     }
 
-    private Set<Integer> deposedAfter(Duration betweenRenewals, Duration since) {
+    private Set<Integer> fencedAfter(Duration betweenRenewals, Duration since) {
         join(1, 2);
         elapse(TTL);
         renew(1);
@@ -48,10 +48,10 @@ class InMemoryLeadershipTest extends FeatureLevelsContract {
     @Test
     void aRenewalIsInTimeUpToHalfALeaseAfterTheOneBefore() {
         Duration half = TTL.dividedBy(2);
-        assertThat(deposedAfter(half, Duration.ZERO)).containsExactly(2);
-        assertThat(deposedAfter(half.plusNanos(1), Duration.ZERO)).isEmpty();
-        assertThat(deposedAfter(half.minusNanos(1), half.plusNanos(1))).isEmpty();
-        assertThat(deposedAfter(half.minusNanos(1), Duration.ofNanos(1))).containsExactly(2);
-        assertThat(deposedAfter(half.minusNanos(1), Duration.ZERO)).isEmpty();
+        assertThat(fencedAfter(half, Duration.ZERO)).containsExactly(2);
+        assertThat(fencedAfter(half.plusNanos(1), Duration.ZERO)).isEmpty();
+        assertThat(fencedAfter(half.minusNanos(1), half.plusNanos(1))).isEmpty();
+        assertThat(fencedAfter(half.minusNanos(1), Duration.ofNanos(1))).containsExactly(2);
+        assertThat(fencedAfter(half.minusNanos(1), Duration.ZERO)).isEmpty();
     }
 }

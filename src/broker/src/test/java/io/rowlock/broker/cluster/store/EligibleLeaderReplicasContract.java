@@ -30,45 +30,45 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
         Wait.result(store().releaseLease(node, epoch(node)));
     }
 
-    private List<Integer> standby(PartitionId id) {
+    private List<Integer> elr(PartitionId id) {
         return now(id).elr().replicas();
     }
 
     /** Led by node 1, which is alone in sync; node 2 left when two were to be, and node 3 before that. */
-    private PartitionId withStandby() {
+    private PartitionId withElr() {
         join(1, 2, 3);
         PartitionId id = create(1, 3, 2);
         alter(1, 2, id, 1, 2);
-        assertThat(standby(id)).isEmpty();
+        assertThat(elr(id)).isEmpty();
         alter(1, 2, id, 1);
-        assertThat(standby(id)).containsExactly(2);
+        assertThat(elr(id)).containsExactly(2);
         return id;
     }
 
     @Test
     void anElrMemberLeadsIfNoIsrMemberCan() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         stop(1);
         assertIs(now(id), 2, 1, 2);
-        assertThat(standby(id)).containsExactly(1);
+        assertThat(elr(id)).containsExactly(1);
         join(1);
         assertIs(now(id), 2, 1, 2);
         alter(2, 2, id, 2, 1);
-        assertThat(standby(id)).isEmpty();
+        assertThat(elr(id)).isEmpty();
     }
 
     @Test
     void aReturningElrMemberLeads() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         stop(2);
-        assertThat(standby(id)).containsExactly(2);
+        assertThat(elr(id)).containsExactly(2);
         stop(1);
         assertIs(now(id), NONE, 1, 1);
         join(3);
         assertIs(now(id), NONE, 1, 1);
         join(2);
         assertIs(now(id), 2, 2, 2);
-        assertThat(standby(id)).containsExactly(1);
+        assertThat(elr(id)).containsExactly(1);
     }
 
     @Test
@@ -77,24 +77,24 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
         PartitionId id = create(1, 2, 3);
         alter(1, 3, id, 1, 2, 3);
         stop(2);
-        assertThat(standby(id)).containsExactly(2);
+        assertThat(elr(id)).containsExactly(2);
         Wait.result(leadership().beginControlledShutdown(1, epoch(1)));
         assertIs(now(id), 3, 1, 3);
-        assertThat(standby(id)).containsExactly(1, 2);
+        assertThat(elr(id)).containsExactly(1, 2);
         stop(3);
         // Node 1 is about to stop.
         assertIs(now(id), NONE, 2, 3);
         stop(1);
         join(2);
         assertIs(now(id), 2, 3, 2);
-        assertThat(standby(id)).containsExactly(1, 3);
+        assertThat(elr(id)).containsExactly(1, 3);
     }
 
     @Test
     void aReplicaThatMayLackRecordsIsNotInTheElr() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         register(registration(2, new UUID(2, 2), true));
-        assertThat(standby(id)).isEmpty();
+        assertThat(elr(id)).isEmpty();
         stop(1);
         assertIs(now(id), NONE, 1, 1);
         join(2, 3);
@@ -103,34 +103,34 @@ public abstract class EligibleLeaderReplicasContract extends ReassignmentContrac
 
     @Test
     void anElrMemberLeadsAtOnceIfTheLastIsrMemberMayLackRecords() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         register(registration(1, new UUID(1, 1), true));
         assertIs(now(id), 2, 1, 2);
-        assertThat(standby(id)).isEmpty();
+        assertThat(elr(id)).isEmpty();
     }
 
     @Test
     void loweringTheMinimumIsrClearsTheElr() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         alter(1, 1, id, 1);
-        assertThat(standby(id)).isEmpty();
+        assertThat(elr(id)).isEmpty();
         stop(1);
         assertIs(now(id), NONE, 1, 1);
     }
 
     @Test
     void anUncleanElectionClearsTheElr() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         stop(2);
         stop(1);
         Wait.result(leadership().elect(ElectionType.UNCLEAN, Set.of(id)));
         assertIs(now(id), 3, 2, 3);
-        assertThat(standby(id)).isEmpty();
+        assertThat(elr(id)).isEmpty();
     }
 
     @Test
     void anOfflineElrMemberDoesNotLead() {
-        PartitionId id = withStandby();
+        PartitionId id = withElr();
         Wait.result(leadership().reportReplicas(2, epoch(2), Map.of(id, ReplicaCondition.FAILED)));
         stop(1);
         assertIs(now(id), NONE, 1, 1);

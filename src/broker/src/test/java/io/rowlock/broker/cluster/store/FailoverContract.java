@@ -33,7 +33,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         return System.nanoTime() - begunNanos > HELD_UP_NANOS;
     }
 
-    private Set<Integer> depose(int by) {
+    private Set<Integer> fence(int by) {
         return Wait.result(leadership().fenceExpiredNodes(by, epoch(by)));
     }
 
@@ -63,7 +63,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         alter(1, change(first, 1, 3));
         outlive(2, 3);
         long version = image().version();
-        assertThat(depose(2)).containsExactly(1);
+        assertThat(fence(2)).containsExactly(1);
         assertThat(image().version()).isEqualTo(version + 1);
         assertThat(state(1)).isEqualTo(NodeState.FENCED);
         assertIs(now(first), 3, 1, 3);
@@ -71,7 +71,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         assertIs(now(third), 2, 0, 2);
         assertThat(now(third).partitionEpoch()).isEqualTo(1);
         assertThat(now(other)).isEqualTo(new PartitionInfo(0, 2, 0, 0, List.of(2, 3), List.of(2, 3)));
-        assertThat(depose(3)).isEmpty();
+        assertThat(fence(3)).isEmpty();
         assertThat(image().version()).isEqualTo(version + 1);
         assertThat(renew(1)).isEqualTo(LeaseRenewal.FENCED);
     }
@@ -82,7 +82,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         UUID topic = create(List.of(List.of(1, 2), List.of(2), List.of(1, 2)));
         outlive(2);
         MetadataImage before = image();
-        depose(2);
+        fence(2);
         MetadataDelta delta = Wait.result(store().changesSince(before.version()));
         assertThat(delta.complete()).isFalse();
         assertThat(delta.nodes()).extracting(NodeInfo::id).containsExactly(1);
@@ -101,10 +101,10 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         elapse(TTL.dividedBy(3));
         renew(2);
         elapse(TTL.dividedBy(6));
-        assertThat(depose(2)).isEmpty();
+        assertThat(fence(2)).isEmpty();
         assertThat(state(1)).isEqualTo(NodeState.ACTIVE);
         elapse(TTL.dividedBy(6));
-        assertThat(depose(2)).containsExactly(1);
+        assertThat(fence(2)).containsExactly(1);
     }
 
     @Test
@@ -114,15 +114,15 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         outlive(1, 2, 3);
         elapse(TTL.plusSeconds(1));
         // These were asked before, and run in any order: the renewals of the others still wait.
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         renew(1);
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         renew(2);
         keepForQuarters(3, 1, 2);
         // Node 3 did not come again, and that is found one lease after the others did.
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         keepForQuarters(1, 1, 2);
-        assertThat(depose(1)).containsExactly(3);
+        assertThat(fence(1)).containsExactly(3);
         assertIs(now(id), 2, 0, 2, 1);
     }
 
@@ -134,9 +134,9 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         renew(1);
         // Then nothing for most of a lease: the renewal of node 2 waits, and that of node 1 was the later one before.
         elapse(TTL.dividedBy(4).multipliedBy(3).plusMillis(500));
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         renew(1);
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         assertThat(renew(2)).isEqualTo(LeaseRenewal.CONFIRMED);
         assertThat(state(2)).isEqualTo(NodeState.ACTIVE);
     }
@@ -148,7 +148,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
             elapse(HALF.minusMinutes(1));
             renew(1);
         }
-        assertThat(depose(1)).containsExactly(2);
+        assertThat(fence(1)).containsExactly(2);
     }
 
     @Test
@@ -156,14 +156,14 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         join(1, 2);
         outlive(1);
         join(1);
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         elapse(TTL.dividedBy(4));
         renew(1);
         elapse(HALF.minusMinutes(1));
         renew(1);
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         elapse(TTL.dividedBy(4).plusMinutes(1));
-        assertThat(depose(1)).containsExactly(2);
+        assertThat(fence(1)).containsExactly(2);
     }
 
     @Test
@@ -172,10 +172,10 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId id = create(3, 2, 1);
         elapse(TTL.multipliedBy(3));
         join(1, 2);
-        assertThat(depose(1)).isEmpty();
+        assertThat(fence(1)).isEmpty();
         assertIs(now(id), 3, 0, 3, 2, 1);
         outlive(1, 2);
-        assertThat(depose(2)).containsExactly(3);
+        assertThat(fence(2)).containsExactly(3);
         assertIs(now(id), 2, 1, 2, 1);
     }
 
@@ -186,7 +186,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId follower = create(3, 1);
         PartitionId alone = create(2);
         outlive(3);
-        assertThat(depose(3)).containsExactly(1, 2);
+        assertThat(fence(3)).containsExactly(1, 2);
         assertIs(now(both), NONE, 1, 1, 2);
         assertIs(now(follower), 3, 0, 3);
         assertIs(now(alone), NONE, 1, 2);
@@ -204,7 +204,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId id = create(1, 2, 3);
         PartitionId other = create(2, 3);
         outlive(4);
-        depose(4);
+        fence(4);
         join(3);
         assertIs(now(id), 3, 2, 3);
         assertIs(now(other), 3, 2, 3);
@@ -219,13 +219,13 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         // Nobody else lives to take the place of node 1.
         Wait.result(leadership().beginControlledShutdown(1, epoch(1)));
         assertIs(now(shared), 2, 0, 2, 1);
-        assertThat(depose(3)).containsExactly(2);
+        assertThat(fence(3)).containsExactly(2);
         assertIs(now(shared), NONE, 1, 2, 1);
         assertIs(now(led), 1, 0, 1);
         join(2);
         assertIs(now(shared), 2, 2, 2);
         outlive(3);
-        assertThat(depose(3)).containsExactly(1, 2);
+        assertThat(fence(3)).containsExactly(1, 2);
         assertIs(now(led), NONE, 1, 1);
     }
 
@@ -239,10 +239,10 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         assertThat(Wait.result(leadership().fenceExpiredNodes(2, before))).isEmpty();
         assertThat(Wait.result(leadership().fenceExpiredNodes(9, 1))).isEmpty();
         // Its own lease has run out, too.
-        assertThat(depose(3)).isEmpty();
+        assertThat(fence(3)).isEmpty();
         assertIs(now(id), 1, 0, 1, 2);
-        assertThat(depose(2)).containsExactly(1, 3);
-        assertThat(depose(3)).isEmpty();
+        assertThat(fence(2)).containsExactly(1, 3);
+        assertThat(fence(3)).isEmpty();
         assertThat(Wait.result(leadership().beginControlledShutdown(3, epoch(3))))
                 .isEqualTo(image().version());
         assertThat(state(3)).isEqualTo(NodeState.FENCED);
@@ -254,7 +254,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId id = create(1, 2);
         IsrChange late = change(id, 1);
         outlive(2);
-        depose(2);
+        fence(2);
         assertThat(alter(1, late)).isInstanceOf(IsrChangeResult.Rejected.class);
         Wait.result(store().releaseLease(1, epoch(1)));
         assertThat(state(1)).isEqualTo(NodeState.FENCED);
@@ -268,8 +268,8 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     @Test
     void aFencedNodeLosesItsId() {
         join(1, 2, 3);
-        testify(2, 1);
-        assertThat(testifyWith(2, 3, 1)).isTrue();
+        reportRefused(2, 1);
+        assertThat(reportRefusedWith(2, 3, 1)).isTrue();
         // Its lease had time left.
         long before = epoch(1);
         register(registration(1, new UUID(9, 9), false));
@@ -280,28 +280,28 @@ public abstract class FailoverContract extends OfflineReplicasContract {
 
     // Connections that were refused
 
-    private boolean testify(int witness, int refusing) {
+    private boolean reportRefused(int witness, int refusing) {
         return Wait.result(leadership().reportConnectionRefused(witness, epoch(witness), refusing, epoch(refusing)));
     }
 
     /** After {@code other} did, who says it again if that may count no longer. */
-    private boolean testifyWith(int other, int witness, int refusing) {
-        return testify(witness, refusing) || (isHeldUp() && testify(other, refusing));
+    private boolean reportRefusedWith(int other, int witness, int refusing) {
+        return reportRefused(witness, refusing) || (isHeldUp() && reportRefused(other, refusing));
     }
 
     @Test
     void twoReportsFenceANode() {
         join(1, 2, 3);
         PartitionId id = create(1, 2, 3);
-        assertThat(testify(2, 1)).isFalse();
-        assertThat(testify(2, 1)).isFalse();
+        assertThat(reportRefused(2, 1)).isFalse();
+        assertThat(reportRefused(2, 1)).isFalse();
         assertThat(state(1)).isEqualTo(NodeState.ACTIVE);
         long version = image().version();
-        assertThat(testifyWith(2, 3, 1)).isTrue();
+        assertThat(reportRefusedWith(2, 3, 1)).isTrue();
         assertThat(state(1)).isEqualTo(NodeState.FENCED);
         assertIs(now(id), 2, 1, 2, 3);
         assertThat(image().version()).isEqualTo(version + 1);
-        assertThat(testify(2, 1)).isTrue();
+        assertThat(reportRefused(2, 1)).isTrue();
         assertThat(image().version()).isEqualTo(version + 1);
         assertThat(renew(1)).isEqualTo(LeaseRenewal.FENCED);
     }
@@ -309,30 +309,30 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     @Test
     void aRenewalVoidsEarlierReports() {
         join(1, 2, 3);
-        testify(2, 1);
+        reportRefused(2, 1);
         assertThat(renew(1)).isEqualTo(LeaseRenewal.CONFIRMED);
-        assertThat(testify(3, 1)).isFalse();
-        assertThat(testifyWith(3, 2, 1)).isTrue();
+        assertThat(reportRefused(3, 1)).isFalse();
+        assertThat(reportRefusedWith(3, 2, 1)).isTrue();
     }
 
     @Test
     void aReportExpires() {
         join(1, 2, 3);
-        testify(2, 1);
+        reportRefused(2, 1);
         elapse(LeadershipStore.PEER_REPORT_TTL.plusMillis(1));
         renew(2);
         renew(3);
-        assertThat(testify(3, 1)).isFalse();
+        assertThat(reportRefused(3, 1)).isFalse();
         elapse(LeadershipStore.PEER_REPORT_TTL.dividedBy(2));
-        assertThat(testifyWith(3, 2, 1)).isTrue();
+        assertThat(reportRefusedWith(3, 2, 1)).isTrue();
     }
 
     @Test
     void onlyReportsOfLiveNodesCount() {
         join(1, 2, 3);
-        testify(2, 1);
+        reportRefused(2, 1);
         // Who is accused says nothing, nor does a former registration, nor one that does not live.
-        assertThat(testify(1, 1)).isFalse();
+        assertThat(reportRefused(1, 1)).isFalse();
         long before = epoch(3);
         join(3);
         assertThat(Wait.result(leadership().reportConnectionRefused(3, before, 1, epoch(1))))
@@ -341,8 +341,8 @@ public abstract class FailoverContract extends OfflineReplicasContract {
                 .isFalse();
         join(2);
         // What node 2 said it said under its former registration.
-        assertThat(testify(3, 1)).isFalse();
-        assertThat(testifyWith(3, 2, 1)).isTrue();
+        assertThat(reportRefused(3, 1)).isFalse();
+        assertThat(reportRefusedWith(3, 2, 1)).isTrue();
     }
 
     @Test
@@ -350,26 +350,26 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         join(1, 2);
         elapse(TTL.minusSeconds(2));
         join(3, 4);
-        assertThat(testify(2, 1)).isFalse();
+        assertThat(reportRefused(2, 1)).isFalse();
         elapse(Duration.ofSeconds(2));
         // Node 2 has run out of its lease: its word does not count any more, and a new one is not heard.
-        assertThat(testify(3, 1)).isFalse();
-        assertThat(testify(2, 1)).isFalse();
-        assertThat(testifyWith(3, 4, 1)).isTrue();
+        assertThat(reportRefused(3, 1)).isFalse();
+        assertThat(reportRefused(2, 1)).isFalse();
+        assertThat(reportRefusedWith(3, 4, 1)).isTrue();
     }
 
     @Test
     void aReportAppliesToOneRegistration() {
         join(1, 2, 3);
         long before = epoch(1);
-        testify(2, 1);
+        reportRefused(2, 1);
         join(1);
         assertThat(Wait.result(leadership().reportConnectionRefused(3, epoch(3), 1, before)))
                 .isFalse();
-        assertThat(testify(3, 1)).isFalse();
+        assertThat(reportRefused(3, 1)).isFalse();
         assertThat(Wait.result(leadership().reportConnectionRefused(3, epoch(3), 7, 1)))
                 .isFalse();
-        assertThat(testifyWith(3, 2, 1)).isTrue();
+        assertThat(reportRefusedWith(3, 2, 1)).isTrue();
         assertThat(Wait.result(leadership().reportConnectionRefused(3, epoch(3), 1, before)))
                 .isFalse();
     }
@@ -377,12 +377,12 @@ public abstract class FailoverContract extends OfflineReplicasContract {
     @Test
     void aControlledShutdownIsNotFencing() {
         join(1, 2, 3);
-        testify(2, 1);
+        reportRefused(2, 1);
         Wait.result(store().releaseLease(1, epoch(1)));
-        assertThat(testify(3, 1)).isFalse();
+        assertThat(reportRefused(3, 1)).isFalse();
         assertThat(state(1)).isEqualTo(NodeState.STOPPED);
         outlive(2, 3);
-        assertThat(depose(2)).isEmpty();
+        assertThat(fence(2)).isEmpty();
     }
 
     // Registration
@@ -407,7 +407,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         outlive(3);
-        depose(3);
+        fence(3);
         register(registration(1, new UUID(9, 9), false));
         assertIs(now(id), NONE, 1, 2);
         register(registration(2, new UUID(8, 8), false));
@@ -471,7 +471,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId lacking = create(1, 2);
         PartitionId whole = create(1, 2);
         keepForQuarters(4, 3);
-        depose(3);
+        fence(3);
         register(lacking(1, Set.of(lacking.topicId())));
         assertIs(now(lacking), NONE, 1, 2);
         assertIs(now(whole), 1, 2, 1);
@@ -483,7 +483,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         PartitionId id = create(1, 2, 3);
         alter(1, change(id, 1, 2));
         outlive(3);
-        assertThat(depose(3)).containsExactlyInAnyOrder(1, 2);
+        assertThat(fence(3)).containsExactlyInAnyOrder(1, 2);
         join(2);
         assertIs(now(id), 2, 2, 2);
         return id;
@@ -576,7 +576,7 @@ public abstract class FailoverContract extends OfflineReplicasContract {
         join(1, 2, 3);
         PartitionId id = create(1, 2);
         outlive(3);
-        depose(3);
+        fence(3);
         register(registration(1, new UUID(1, 1), true));
         assertIs(now(id), NONE, 1, 2);
         join(2);

@@ -15,7 +15,7 @@ public final class FaultyStore extends ForwardingStore {
     private boolean cut;
     private boolean holding;
     private boolean broken;
-    public int questions;
+    public int requests;
 
     public FaultyStore(MetadataStore store) {
         super(store);
@@ -46,8 +46,8 @@ public final class FaultyStore extends ForwardingStore {
         answers.forEach(Runnable::run);
     }
 
-    private <T> CompletionStage<T> through(Supplier<CompletionStage<T>> question) {
-        questions++;
+    private <T> CompletionStage<T> through(Supplier<CompletionStage<T>> request) {
+        requests++;
         if (broken) {
             broken = false;
             throw new NoClassDefFoundError("simulated");
@@ -55,7 +55,7 @@ public final class FaultyStore extends ForwardingStore {
         if (cut) {
             return CompletableFuture.failedFuture(new MetadataUnavailableException("cut", new Exception("cut")));
         }
-        CompletionStage<T> answer = question.get();
+        CompletionStage<T> answer = request.get();
         if (!holding) {
             return answer;
         }

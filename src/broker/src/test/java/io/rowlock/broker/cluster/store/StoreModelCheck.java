@@ -44,7 +44,7 @@ public final class StoreModelCheck {
     private static final Duration AGE = Duration.ofMinutes(15);
     private static final Duration UNHEARD = LeadershipStore.PEER_REPORT_TTL.plusSeconds(1);
     /** Half of the time for which they count. */
-    private static final long TESTIMONIES_NANOS = 2_500_000_000L;
+    private static final long PEER_REPORTS_NANOS = 2_500_000_000L;
 
     private static final int NODES = 5;
 
@@ -71,7 +71,7 @@ public final class StoreModelCheck {
     private final LeadershipInvariants invariants = new LeadershipInvariants();
     private MetadataImage testedImage = MetadataImage.EMPTY;
     private MetadataImage modelImage = MetadataImage.EMPTY;
-    private long testimoniesSinceNanos;
+    private long peerReportsSinceNanos;
     private String step = "";
 
     /**
@@ -92,14 +92,14 @@ public final class StoreModelCheck {
             register(node, false, false);
         }
         for (int i = 0; i < steps; i++) {
-            if (mayTestimoniesBeOver()) {
+            if (mayPeerReportsHaveExpired()) {
                 elapse(UNHEARD);
             }
             try {
                 step();
                 compareImages();
             } catch (AssertionError e) {
-                if (e.getCause() == null && mayTestimoniesBeOver()) {
+                if (e.getCause() == null && mayPeerReportsHaveExpired()) {
                     // The machine stood still: what counts may differ between them. Here the history ends.
                     return happened;
                 }
@@ -110,8 +110,8 @@ public final class StoreModelCheck {
     }
 
     /** The model's clock stands still while the database's goes on, and what witnesses say counts for some seconds. */
-    private boolean mayTestimoniesBeOver() {
-        return clock.monotonicNanos() - testimoniesSinceNanos > TESTIMONIES_NANOS;
+    private boolean mayPeerReportsHaveExpired() {
+        return clock.monotonicNanos() - peerReportsSinceNanos > PEER_REPORTS_NANOS;
     }
 
     private void step() {
@@ -121,17 +121,17 @@ public final class StoreModelCheck {
             case 3, 4 -> renewAll();
             case 5, 6 -> elapse(AGE);
             case 7 -> release(node);
-            case 8 -> depose(node);
+            case 8 -> fence(node);
             case 9 -> outlive(node);
-            case 10, 11 -> testify(node);
-            case 12 -> handOver(node);
+            case 10, 11 -> reportRefused(node);
+            case 12 -> beginControlledShutdown(node);
             case 13 -> elect(ElectionType.PREFERRED);
             case 14 -> elect(ElectionType.UNCLEAN);
             case 15 -> createTopic();
             case 16 -> addPartitionsOrDelete();
             case 17, 18 -> reportReplicas(node);
             case 19, 20 -> reassign();
-            case 21, 22 -> testifySilent(leaderOfMany(node));
+            case 21, 22 -> reportUnresponsive(leaderOfMany(node));
             default -> alterInSync();
         }
     }
@@ -195,7 +195,7 @@ public final class StoreModelCheck {
     private void elapse(Duration time) {
         tested.elapse().accept(time);
         model.elapse().accept(time);
-        testimoniesSinceNanos = clock.monotonicNanos();
+        peerReportsSinceNanos = clock.monotonicNanos();
     }
 
     private void release(int node) {
@@ -205,7 +205,7 @@ public final class StoreModelCheck {
         });
     }
 
-    private void depose(int by) {
+    private void fence(int by) {
         boolean former = random.nextInt(8) == 0;
         same(
                 "depose " + by,
@@ -225,10 +225,10 @@ public final class StoreModelCheck {
                 }
             }
         }
-        depose(by);
+        fence(by);
     }
 
-    private void beginTestimonies() {
+    private void beginPeerReports() {
         if (random.nextInt(4) == 0) {
             elapse(UNHEARD);
         }
@@ -246,8 +246,8 @@ public final class StoreModelCheck {
         return leaders.isEmpty() ? otherwise : leaders.get(random.nextInt(leaders.size()));
     }
 
-    private void testifySilent(int silent) {
-        beginTestimonies();
+    private void reportUnresponsive(int silent) {
+        beginPeerReports();
         boolean formerSilent = random.nextInt(10) == 0;
         for (int i = 1; i <= NODES; i++) {
             int witness = i;
@@ -270,8 +270,8 @@ public final class StoreModelCheck {
         }
     }
 
-    private void testify(int accused) {
-        beginTestimonies();
+    private void reportRefused(int accused) {
+        beginPeerReports();
         for (int i = 0; i < 3; i++) {
             int witness = 1 + random.nextInt(NODES);
             boolean formerWitness = random.nextInt(10) == 0;
@@ -287,7 +287,7 @@ public final class StoreModelCheck {
         }
     }
 
-    private void handOver(int node) {
+    private void beginControlledShutdown(int node) {
         boolean former = random.nextInt(8) == 0;
         same("handOver " + node, side -> {
             Wait.result(side.leadership().beginControlledShutdown(node, side.epoch(node, former)));
