@@ -36,19 +36,19 @@ class IsolatedLeaderDetectorTest {
 
     private static final Duration FETCH_MAX_WAIT = IsolatedLeaderDetector.INTERVAL;
     private static final Duration PATIENCE = ShortLease.TTL.plus(FETCH_MAX_WAIT);
-    /** Until a look comes, and the poll that tells of what came of it. */
+    /** Covers the next check, and the poll that reads its result. */
     private static final Duration ONE_CHECK = IsolatedLeaderDetector.INTERVAL.multipliedBy(3);
 
     private final ManualTime time = new ManualTime();
     private final InMemoryMetadataStore cluster = new InMemoryMetadataStore(time, new FixedRandom());
     private final MetadataCache metadata = new MetadataCache(cluster, time, time, Duration.ofMillis(100));
     private final Map<Integer, IsolatedLeaderDetector> nodes = new HashMap<>();
-    private int said;
+    private int reports;
     private final LeadershipStore counting = (LeadershipStore) Proxy.newProxyInstance(
             LeadershipStore.class.getClassLoader(),
             new Class<?>[] {LeadershipStore.class},
             (proxy, method, arguments) -> {
-                said += method.getName().equals("testifySilent") ? 1 : 0;
+                reports += method.getName().equals("reportUnresponsive") ? 1 : 0;
                 return method.invoke(cluster, arguments);
             });
 
@@ -115,12 +115,12 @@ class IsolatedLeaderDetectorTest {
         assertThat(peers(2).needsConnection(3)).isFalse();
     }
 
-    /** The store looks through all partitions for each word, and a link may stay cut for days. */
+    /** The store scans all partitions for each report, and a link may stay cut for days. */
     @Test
     void aReportWithoutEffectIsNotRepeatedInEachCheck() {
         pass(PATIENCE.plus(ONE_CHECK), Set.of(3), Set.of(1, 2));
-        assertThat(said).isPositive();
-        said = 0;
+        assertThat(reports).isPositive();
+        reports = 0;
         int times = 10;
         pass(
                 IsolatedLeaderDetector.INTERVAL
@@ -128,7 +128,7 @@ class IsolatedLeaderDetectorTest {
                         .multipliedBy(times),
                 Set.of(3),
                 Set.of(1, 2));
-        assertThat(said).isEqualTo(times);
+        assertThat(reports).isEqualTo(times);
         assertThat(IsolatedLeaderDetector.INTERVAL.multipliedBy(2 * IsolatedLeaderDetector.CHECKS_BETWEEN_REPORTS))
                 .as("one word may be lost")
                 .isLessThan(LeadershipStore.PEER_REPORT_TTL);
