@@ -29,6 +29,7 @@ import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.ReplicaFetcherManager;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
@@ -137,6 +138,7 @@ public final class Broker {
     private final ConnectionMetrics metrics;
     private final NodeDescription description;
     private final Authenticator authenticator;
+    private final Authorizer authorizer;
     private volatile @Nullable ElectionTasks electionTasks;
     private volatile @Nullable ReplicaFetcherManager replication;
 
@@ -188,6 +190,11 @@ public final class Broker {
         this.metadata = metadata;
         this.fetchSessionBytesMax = fetchNotesBytesMax;
         BrokerSettings settings = config.settings();
+        this.authorizer = new Authorizer(
+                metadata::image,
+                new Authorizer.Settings(settings.superUsers(), settings.allowEveryoneIfNoAclFound()),
+                () -> false,
+                new AuditLog(ports.clock()));
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
         this.partitionServices = new PartitionServices(config, ports, stores, lease, threads, directory, liveSettings);
         this.authenticator = new Authenticator(settings.sasl(), metadata::image, ports.clock(), threads.logins());
@@ -430,6 +437,8 @@ public final class Broker {
         partitionServices.read(sink);
         groups.read(sink);
         authenticator.read(sink);
+        authorizer.readDenials(
+                (api, count) -> sink.value(BrokerMetrics.AUTHORIZATION_DENIALS, count.longValue(), api.apiName()));
         ElectionTasks tasks = electionTasks;
         sink.value(BrokerMetrics.BROKERS_FENCED, tasks == null ? 0 : tasks.fencedNodeCount());
     }
@@ -452,7 +461,7 @@ public final class Broker {
                         this::awaitServed,
                         fetchSessions,
                         replicaSessions)
-                .table(metadata.image().clusterId(), description, authenticator);
+                .table(metadata.image().clusterId(), description, authenticator, authorizer);
     }
 
     /**

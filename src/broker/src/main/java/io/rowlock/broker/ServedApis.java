@@ -10,6 +10,16 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
 import io.rowlock.broker.api.ProducerIdAllocator;
+import io.rowlock.broker.api.acl.AclApis;
+import io.rowlock.broker.api.audit.AdminChanges;
+import io.rowlock.broker.api.audit.ChangeAudit;
+import io.rowlock.broker.api.audit.ConfigChanges;
+import io.rowlock.broker.api.authorization.ClusterAuthorization;
+import io.rowlock.broker.api.authorization.ConfigAuthorization;
+import io.rowlock.broker.api.authorization.GroupAuthorization;
+import io.rowlock.broker.api.authorization.OffsetAuthorization;
+import io.rowlock.broker.api.authorization.RecordAuthorization;
+import io.rowlock.broker.api.authorization.TopicAuthorization;
 import io.rowlock.broker.api.cluster.UnregisterBrokerHandler;
 import io.rowlock.broker.api.cluster.UpdateFeaturesHandler;
 import io.rowlock.broker.api.configs.AlterConfigsHandler;
@@ -63,6 +73,7 @@ import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
 import io.rowlock.broker.replication.ReplicationThrottle;
+import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
@@ -127,7 +138,7 @@ final class ServedApis {
     }
 
     /** Builds the table. Call it once. */
-    ApiTable table(String clusterId, NodeDescription node, Authenticator authenticator) {
+    ApiTable table(String clusterId, NodeDescription node, Authenticator authenticator, Authorizer authorizer) {
         serveRecords();
         serveCluster();
         serveTopics();
@@ -136,19 +147,28 @@ final class ServedApis {
         serveReplicas();
         serveFollowers();
         SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
-        return apis.build(clusterId, config.nodeId(), image);
+        return apis.build(clusterId, config.nodeId(), image, authorizer);
     }
 
-    private <Q extends ApiMessage, R extends ApiMessage> void serveClientApi(ApiKey key, ApiHandler<Q, R> handler) {
-        apis.serve(key, AuthorizationRule.inHandler(), handler, ListenerKind.CLIENT);
+    private <Q extends ApiMessage, R extends ApiMessage> void serveClientApi(
+            ApiKey key, AuthorizationRule<Q, R> rule, ApiHandler<Q, R> handler) {
+        apis.serve(key, rule, handler, ListenerKind.CLIENT);
+    }
+
+    /** Serves an API whose changes go to the audit log. */
+    private <Q extends ApiMessage, R extends ApiMessage> void serveAdminApi(
+            ApiKey key, AuthorizationRule<Q, R> rule, ChangeAudit<Q, R> audit, ApiHandler<Q, R> handler) {
+        serveClientApi(key, rule, audit.around(key, handler));
     }
 
     /**
      * Serves an API whose response directs clients to nodes. A node that may have been fenced disconnects the client
      * instead.
      */
-    private void serveDiscoveryApi(ApiKey key, ApiHandler<?, ?> handler) {
-        serveClientApi(key, new DisconnectWhenIsolated<>(handler, request -> shouldDisconnectClients.getAsBoolean()));
+    private <Q extends ApiMessage, R extends ApiMessage> void serveDiscoveryApi(
+            ApiKey key, AuthorizationRule<Q, R> rule, ApiHandler<Q, R> handler) {
+        serveClientApi(
+                key, rule, new DisconnectWhenIsolated<>(handler, request -> shouldDisconnectClients.getAsBoolean()));
     }
 
     private void serveRecords() {
@@ -160,11 +180,13 @@ final class ServedApis {
                 new ProduceHandler(partitions, ports.clock(), validationPool, settings.validatesEveryRecord());
         serveClientApi(
                 ApiKey.PRODUCE,
+                RecordAuthorization.produce(image),
                 new DisconnectWhenIsolated<>(
                         hints.wrapProduce(produce),
                         request -> shouldDisconnectClients.getAsBoolean() && followers.waitsForFollowers(request)));
         serveClientApi(
                 ApiKey.FETCH,
+                RecordAuthorization.fetch(),
                 hints.wrapFetch(new FetchHandler(
                         partitions,
                         threads.readers(),
@@ -174,19 +196,46 @@ final class ServedApis {
                         image,
                         config.nodeId(),
                         settings.replication().nearestRead())));
-        serveClientApi(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()));
-        serveClientApi(ApiKey.DELETE_RECORDS, new DeleteRecordsHandler(partitions, partitionServices.logStarts()));
-        serveClientApi(ApiKey.INIT_PRODUCER_ID, new InitProducerIdHandler(new ProducerIdAllocator(stores.metadata())));
-        serveClientApi(ApiKey.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(partitions));
+        serveClientApi(
+                ApiKey.LIST_OFFSETS,
+                RecordAuthorization.listOffsets(),
+                new ListOffsetsHandler(partitions, threads.readers()));
+        serveAdminApi(
+                ApiKey.DELETE_RECORDS,
+                RecordAuthorization.deleteRecords(),
+                AdminChanges::deleteRecords,
+                new DeleteRecordsHandler(partitions, partitionServices.logStarts()));
+        serveClientApi(
+                ApiKey.INIT_PRODUCER_ID,
+                RecordAuthorization.initProducerId(),
+                new InitProducerIdHandler(new ProducerIdAllocator(stores.metadata())));
+        serveClientApi(
+                ApiKey.OFFSET_FOR_LEADER_EPOCH,
+                RecordAuthorization.offsetForLeaderEpoch(),
+                new OffsetForLeaderEpochHandler(partitions));
     }
 
     private void serveCluster() {
         serveDiscoveryApi(
-                ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(image, config.settings()));
-        serveDiscoveryApi(ApiKey.DESCRIBE_CLUSTER, new DescribeClusterHandler(image, config.nodeId()));
+                ApiKey.DESCRIBE_TOPIC_PARTITIONS,
+                AuthorizationRule.inHandler(),
+                new DescribeTopicPartitionsHandler(image, config.settings()));
+        serveDiscoveryApi(
+                ApiKey.DESCRIBE_CLUSTER,
+                AuthorizationRule.inHandler(),
+                new DescribeClusterHandler(image, config.nodeId()));
         MetadataUpdates updates = new MetadataUpdates(this::applied);
-        serveClientApi(ApiKey.UPDATE_FEATURES, new UpdateFeaturesHandler(stores.metadata(), updates));
-        serveClientApi(ApiKey.UNREGISTER_BROKER, new UnregisterBrokerHandler(stores.metadata(), updates));
+        serveAdminApi(
+                ApiKey.UPDATE_FEATURES,
+                ClusterAuthorization.updateFeatures(),
+                AdminChanges::updateFeatures,
+                new UpdateFeaturesHandler(stores.metadata(), updates));
+        serveAdminApi(
+                ApiKey.UNREGISTER_BROKER,
+                ClusterAuthorization.unregisterBroker(),
+                AdminChanges::unregisterBroker,
+                new UnregisterBrokerHandler(stores.metadata(), updates));
+        AclApis.serve(apis, image, stores.metadata(), updates);
     }
 
     private void serveTopics() {
@@ -200,10 +249,25 @@ final class ServedApis {
         TopicDeleter deleter = new TopicDeleter(store, served, creator, clock);
         PartitionAdder adder = new PartitionAdder(store, image, served, clock, random, shortage);
         AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, random);
-        serveDiscoveryApi(ApiKey.METADATA, new MetadataHandler(image, config.nodeId(), autoCreation));
-        serveClientApi(ApiKey.CREATE_TOPICS, new CreateTopicsHandler(image, liveSettings, creator, clock, random));
-        serveClientApi(ApiKey.CREATE_PARTITIONS, new CreatePartitionsHandler(adder));
-        serveClientApi(ApiKey.DELETE_TOPICS, new DeleteTopicsHandler(image, settings, deleter));
+        serveDiscoveryApi(
+                ApiKey.METADATA,
+                AuthorizationRule.inHandler(),
+                new MetadataHandler(image, config.nodeId(), autoCreation));
+        serveAdminApi(
+                ApiKey.CREATE_TOPICS,
+                TopicAuthorization.createTopics(),
+                AdminChanges::createTopics,
+                new CreateTopicsHandler(image, liveSettings, creator, clock, random));
+        serveAdminApi(
+                ApiKey.CREATE_PARTITIONS,
+                TopicAuthorization.createPartitions(),
+                AdminChanges::createPartitions,
+                new CreatePartitionsHandler(adder));
+        serveAdminApi(
+                ApiKey.DELETE_TOPICS,
+                TopicAuthorization.deleteTopics(image),
+                AdminChanges::deleteTopics,
+                new DeleteTopicsHandler(image, settings, deleter));
     }
 
     /** Completes when this node has applied that metadata version, without waiting for logs to open. */
@@ -215,39 +279,83 @@ final class ServedApis {
         ConfigAlterer alterer = new ConfigAlterer(
                 stores.metadata(), image, this::applied, config.settings(), config.nodeId(), ports.logLevels());
         serveClientApi(
-                ApiKey.DESCRIBE_CONFIGS, new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
-        serveClientApi(ApiKey.ALTER_CONFIGS, new AlterConfigsHandler(alterer));
-        serveClientApi(ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(alterer));
-        serveClientApi(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(image));
+                ApiKey.DESCRIBE_CONFIGS,
+                ConfigAuthorization.describeConfigs(),
+                new DescribeConfigsHandler(image, liveSettings, ports.logLevels(), node));
+        serveAdminApi(
+                ApiKey.ALTER_CONFIGS,
+                ConfigAuthorization.alterConfigs(),
+                ConfigChanges::alterConfigs,
+                new AlterConfigsHandler(alterer));
+        serveAdminApi(
+                ApiKey.INCREMENTAL_ALTER_CONFIGS,
+                ConfigAuthorization.incrementalAlterConfigs(),
+                ConfigChanges::incrementalAlterConfigs,
+                new IncrementalAlterConfigsHandler(alterer));
+        serveClientApi(
+                ApiKey.LIST_CONFIG_RESOURCES,
+                ConfigAuthorization.listConfigResources(),
+                new ListConfigResourcesHandler(image));
     }
 
     private void serveGroups() {
         int metadataMax = config.settings().groups().offsetMetadataMax();
-        serveDiscoveryApi(ApiKey.FIND_COORDINATOR, new FindCoordinatorHandler(groups, image));
-        serveClientApi(ApiKey.JOIN_GROUP, new JoinGroupHandler(groups));
-        serveClientApi(ApiKey.SYNC_GROUP, new SyncGroupHandler(groups));
-        serveClientApi(ApiKey.HEARTBEAT, new HeartbeatHandler(groups));
-        serveClientApi(ApiKey.LEAVE_GROUP, new LeaveGroupHandler(groups));
-        serveClientApi(ApiKey.DESCRIBE_GROUPS, new DescribeGroupsHandler(groups));
-        serveClientApi(ApiKey.LIST_GROUPS, new ListGroupsHandler(groups));
-        serveClientApi(ApiKey.DELETE_GROUPS, new DeleteGroupsHandler(groups));
-        serveClientApi(ApiKey.OFFSET_COMMIT, new OffsetCommitHandler(groups, image, metadataMax));
-        serveClientApi(ApiKey.OFFSET_FETCH, new OffsetFetchHandler(groups, image));
-        serveClientApi(ApiKey.OFFSET_DELETE, new OffsetDeleteHandler(groups, image));
+        serveDiscoveryApi(
+                ApiKey.FIND_COORDINATOR,
+                GroupAuthorization.findCoordinator(),
+                new FindCoordinatorHandler(groups, image));
+        serveClientApi(ApiKey.JOIN_GROUP, GroupAuthorization.joinGroup(), new JoinGroupHandler(groups));
+        serveClientApi(ApiKey.SYNC_GROUP, GroupAuthorization.syncGroup(), new SyncGroupHandler(groups));
+        serveClientApi(ApiKey.HEARTBEAT, GroupAuthorization.heartbeat(), new HeartbeatHandler(groups));
+        serveClientApi(ApiKey.LEAVE_GROUP, GroupAuthorization.leaveGroup(), new LeaveGroupHandler(groups));
+        serveClientApi(ApiKey.DESCRIBE_GROUPS, GroupAuthorization.describeGroups(), new DescribeGroupsHandler(groups));
+        serveClientApi(ApiKey.LIST_GROUPS, GroupAuthorization.listGroups(), new ListGroupsHandler(groups));
+        serveAdminApi(
+                ApiKey.DELETE_GROUPS,
+                GroupAuthorization.deleteGroups(),
+                AdminChanges::deleteGroups,
+                new DeleteGroupsHandler(groups));
+        serveClientApi(
+                ApiKey.OFFSET_COMMIT,
+                OffsetAuthorization.offsetCommit(image),
+                new OffsetCommitHandler(groups, image, metadataMax));
+        serveClientApi(
+                ApiKey.OFFSET_FETCH, OffsetAuthorization.offsetFetch(image), new OffsetFetchHandler(groups, image));
+        serveAdminApi(
+                ApiKey.OFFSET_DELETE,
+                OffsetAuthorization.offsetDelete(),
+                AdminChanges::offsetDelete,
+                new OffsetDeleteHandler(groups, image));
     }
 
     private void serveReplicas() {
         DirectoryContents contents = partitionServices.contents();
-        serveClientApi(ApiKey.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(contents, threads.readers()));
-        serveClientApi(ApiKey.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(partitions, contents));
+        serveClientApi(
+                ApiKey.DESCRIBE_LOG_DIRS,
+                ClusterAuthorization.describeLogDirs(),
+                new DescribeLogDirsHandler(contents, threads.readers()));
+        serveClientApi(
+                ApiKey.ALTER_REPLICA_LOG_DIRS,
+                ClusterAuthorization.alterReplicaLogDirs(),
+                new AlterReplicaLogDirsHandler(partitions, contents));
         serveClientApi(
                 ApiKey.DESCRIBE_PRODUCERS,
+                RecordAuthorization.describeProducers(),
                 new DescribeProducersHandler(image, partitions, DescribeProducersHandler.PRODUCERS_MAX));
-        serveClientApi(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(image, stores.leadership()));
-        serveClientApi(
+        serveAdminApi(
+                ApiKey.ELECT_LEADERS,
+                ClusterAuthorization.electLeaders(),
+                AdminChanges::electLeaders,
+                new ElectLeadersHandler(image, stores.leadership()));
+        serveAdminApi(
                 ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+                ClusterAuthorization.alterReassignments(),
+                AdminChanges::alterReassignments,
                 new AlterPartitionReassignmentsHandler(image, stores.leadership(), this::applied));
-        serveClientApi(ApiKey.LIST_PARTITION_REASSIGNMENTS, new ListPartitionReassignmentsHandler(image));
+        serveClientApi(
+                ApiKey.LIST_PARTITION_REASSIGNMENTS,
+                ClusterAuthorization.listReassignments(),
+                new ListPartitionReassignmentsHandler(image));
     }
 
     private void serveFollowers() {

@@ -123,7 +123,8 @@ class EveryVersionTest {
             ApiKey.DELETE_RECORDS);
 
     /** With what sibling classes ask. */
-    private static final Set<ApiKey> ADVERTISED = Stream.of(SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS)
+    private static final Set<ApiKey> ADVERTISED = Stream.of(
+                    SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS, AclApisTest.SERVED)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 

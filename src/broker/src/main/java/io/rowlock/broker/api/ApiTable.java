@@ -1,6 +1,7 @@
 package io.rowlock.broker.api;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import java.util.Arrays;
@@ -28,9 +29,16 @@ public final class ApiTable {
             ApiKey.READ_SHARE_GROUP_STATE_SUMMARY);
 
     private final Map<ListenerKind, @Nullable ServedApi[]> byId;
+    private final Authorizer authorizer;
 
-    private ApiTable(Map<ListenerKind, @Nullable ServedApi[]> byId) {
+    private ApiTable(Map<ListenerKind, @Nullable ServedApi[]> byId, Authorizer authorizer) {
         this.byId = byId;
+        this.authorizer = authorizer;
+    }
+
+    /** The source of the rights that the rules of these APIs check. */
+    public Authorizer authorizer() {
+        return authorizer;
     }
 
     /** Returns the API with this id on that kind of listener, or null. The id may be unknown. */
@@ -89,7 +97,7 @@ public final class ApiTable {
         }
 
         /** Builds the table, and adds ApiVersions to every listener. */
-        public ApiTable build(String clusterId, int nodeId, Supplier<MetadataImage> image) {
+        public ApiTable build(String clusterId, int nodeId, Supplier<MetadataImage> image, Authorizer authorizer) {
             Map<ListenerKind, @Nullable ServedApi[]> byId = new EnumMap<>(ListenerKind.class);
             for (ListenerKind kind : ListenerKind.values()) {
                 TreeMap<Integer, ServedApi> served = new TreeMap<>(Objects.requireNonNull(declared.get(kind)));
@@ -99,7 +107,7 @@ public final class ApiTable {
                 served.forEach((id, api) -> all[id] = api);
                 byId.put(kind, all);
             }
-            return new ApiTable(byId);
+            return new ApiTable(byId, authorizer);
         }
 
         private static boolean isForClients(ApiKey key) {

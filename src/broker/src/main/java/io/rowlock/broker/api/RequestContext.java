@@ -25,10 +25,8 @@ public interface RequestContext extends Executor {
         return Principal.ANONYMOUS;
     }
 
-    /** The rights of the principal. Event loop only. */
-    default Access access() {
-        return Access.UNRESTRICTED;
-    }
+    /** The current rights of the principal. It is the same instance until they may have changed. Event loop only. */
+    Access access();
 
     /** Whether this request is sampled for latency metrics. */
     default boolean isTimed() {

@@ -285,6 +285,7 @@ public final class BrokerConfigs {
 
     private static List<Setting> withTopicDefaults() {
         List<Setting> all = new ArrayList<>(OWN);
+        all.addAll(AuthorizationConfigs.ALL);
         all.addAll(LeadershipConfigs.ALL);
         all.addAll(ReplicationConfigs.ALL);
         all.addAll(SaslConfigs.ALL);

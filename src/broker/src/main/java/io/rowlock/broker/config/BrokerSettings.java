@@ -265,6 +265,14 @@ public final class BrokerSettings {
         return autoCreateTopicsEnable;
     }
 
+    public Set<String> superUsers() {
+        return AuthorizationConfigs.principals(value(AuthorizationConfigs.SUPER_USERS));
+    }
+
+    public boolean allowEveryoneIfNoAclFound() {
+        return Boolean.parseBoolean(value(AuthorizationConfigs.ALLOW_EVERYONE_IF_NO_ACL_FOUND));
+    }
+
     public boolean deleteTopicEnable() {
         return deleteTopicEnable;
     }

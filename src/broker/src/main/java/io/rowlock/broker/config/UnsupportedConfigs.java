@@ -61,8 +61,9 @@ final class UnsupportedConfigs {
         each(reasons, NO_CONTROLLER, "initial.broker.registration.timeout.ms", "server.max.startup.time.ms");
         each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
         each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.session.timeout.ms");
-        each(reasons, NO_SECURITY, "ssl.", "security.", "delegation.token.", "authorizer.class.name");
-        each(reasons, NO_SECURITY, "principal.builder.class", "super.users", "allow.everyone.if.no.acl.found");
+        each(reasons, NO_SECURITY, "ssl.", "security.", "delegation.token.");
+        each(reasons, "the built-in authorizer enforces ACLs once a listener authenticates", "authorizer.class.name");
+        each(reasons, NO_SECURITY, "principal.builder.class");
         each(reasons, "set rowlock.listeners.<name>.sasl-mechanisms", "sasl.enabled.mechanisms");
         each(reasons, "Kerberos is not supported", "sasl.kerberos.");
         each(reasons, "ACLs decide the rights, not a token's scope", "sasl.oauthbearer.scope.claim.name");

@@ -31,6 +31,10 @@ public final class BrokerMetrics {
                     + " (queue), append (owner), local sync if the durability requires one (disk), and"
                     + " replication (replicas). Samples 1 in 16 requests",
             "phase");
+    public static final Metric AUTHORIZATION_DENIALS = Metric.counter(
+            "rowlock_authorization_denials_total",
+            "Operations on resources that ACLs denied. One request can have several",
+            "api");
     public static final Metric COLD_READS = Metric.histogram(
             "rowlock_cold_read_seconds", "Time that requests waited for disk reads of records and indexes");
     public static final Metric CONNECTIONS =
@@ -132,6 +136,7 @@ public final class BrokerMetrics {
                 REQUEST_TIMES,
                 REQUEST_WAITS,
                 PRODUCE_TIMES,
+                AUTHORIZATION_DENIALS,
                 COLD_READS,
                 CONNECTIONS,
                 LOGINS,

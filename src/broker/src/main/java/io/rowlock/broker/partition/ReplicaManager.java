@@ -82,6 +82,12 @@ public final class ReplicaManager {
         return locate(image.topic(topicName), index, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
+    /** Returns the name of the topic with that id, or null. */
+    public @Nullable String topicName(UUID topicId) {
+        TopicInfo topic = image.topic(topicId);
+        return topic == null ? null : topic.name();
+    }
+
     private PartitionLookup locate(@Nullable TopicInfo topic, int index, ErrorCode unknownTopic) {
         if (topic == null) {
             return PartitionLookup.missing(unknownTopic);

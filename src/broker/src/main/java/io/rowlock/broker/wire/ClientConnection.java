@@ -10,6 +10,8 @@ import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.api.produce.ProduceOverhead;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.ConnectionAuthorizer;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.server.Exchange;
@@ -56,6 +58,7 @@ final class ClientConnection implements RequestHandler {
     /** Null if the listener does not use SASL. */
     private final @Nullable SaslSession sasl;
 
+    private final ConnectionAuthorizer authorizer;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
     private final List<Runnable> closeActions = new ArrayList<>();
     private Principal principal = Principal.ANONYMOUS;
@@ -80,6 +83,7 @@ final class ClientConnection implements RequestHandler {
         this.sasl = security.protocol().usesSasl()
                 ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
                 : null;
+        this.authorizer = apis.authorizer().forConnection(connection.remoteAddress());
     }
 
     @Override
@@ -172,6 +176,11 @@ final class ClientConnection implements RequestHandler {
 
     ListenerSecurity security() {
         return security;
+    }
+
+    /** ACLs do not apply to peers, which authenticate as nodes. */
+    Access access(Principal identity, ApiKey api) {
+        return kind == ListenerKind.PEER ? Access.UNRESTRICTED : authorizer.access(identity, api);
     }
 
     Principal principal() {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.net.Response;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.ports.Scheduler;
@@ -115,6 +116,11 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     @Override
     public Principal principal() {
         return principal;
+    }
+
+    @Override
+    public Access access() {
+        return connection.access(principal, api.key());
     }
 
     @Override

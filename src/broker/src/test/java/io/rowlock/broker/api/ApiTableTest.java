@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.acl.TestAuthorizer;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class ApiTableTest {
         assertThatThrownBy(() -> table.serve(key, AuthorizationRule.open(), NONE, ListenerKind.CLIENT))
                 .hasMessageContaining("not for clients");
         ApiTable peers = table.serve(key, AuthorizationRule.open(), NONE, ListenerKind.PEER)
-                .build("cluster", 1, () -> MetadataImage.EMPTY);
+                .build("cluster", 1, () -> MetadataImage.EMPTY, TestAuthorizer.NOT_ENFORCED);
         assertThat(peers.find(ListenerKind.PEER, key.id())).isNotNull();
         assertThat(peers.find(ListenerKind.CLIENT, key.id())).isNull();
     }
@@ -58,7 +59,7 @@ class ApiTableTest {
                 builder.serve(key, AuthorizationRule.open(), NONE, ListenerKind.PEER);
             }
         }
-        ApiTable table = builder.build("cluster", 1, () -> MetadataImage.EMPTY);
+        ApiTable table = builder.build("cluster", 1, () -> MetadataImage.EMPTY, TestAuthorizer.NOT_ENFORCED);
         assertThat(table.served(ListenerKind.CLIENT)).extracting(ServedApi::key).containsExactly(ApiKey.API_VERSIONS);
         assertThat(table.served(ListenerKind.PEER)).extracting(ServedApi::key).containsExactly(ApiKey.values());
         for (ServedApi api : table.served(ListenerKind.PEER)) {
@@ -71,7 +72,8 @@ class ApiTableTest {
 
     @Test
     void idsThatAreNotServedAreNotFound() {
-        ApiTable table = new ApiTable.Builder().build("cluster", 1, () -> MetadataImage.EMPTY);
+        ApiTable table =
+                new ApiTable.Builder().build("cluster", 1, () -> MetadataImage.EMPTY, TestAuthorizer.NOT_ENFORCED);
         for (int id : new int[] {-1, Short.MIN_VALUE, 0, 17, 19, 95, Short.MAX_VALUE}) {
             assertThat(table.find(ListenerKind.CLIENT, id)).isNull();
         }

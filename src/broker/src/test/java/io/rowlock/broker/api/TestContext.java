@@ -3,6 +3,7 @@ package io.rowlock.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.MessageWriter;
@@ -42,6 +43,11 @@ public record TestContext(short apiVersion, String listener, Scheduler scheduler
     @Override
     public void execute(Runnable task) {
         task.run();
+    }
+
+    @Override
+    public Access access() {
+        return Access.UNRESTRICTED;
     }
 
     @Override

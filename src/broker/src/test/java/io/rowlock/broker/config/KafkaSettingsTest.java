@@ -71,6 +71,8 @@ class KafkaSettingsTest {
                         .map(Setting::name)
                         .filter(name -> !List.of(
                                         "record.validation",
+                                        "super.users",
+                                        "allow.everyone.if.no.acl.found",
                                         "controlled.shutdown.min.isr.wait.ms",
                                         "connection.authentication.timeout.ms")
                                 .contains(name)))

@@ -7,6 +7,7 @@ import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.ServedApi;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
@@ -112,6 +113,11 @@ final class ServedConnection implements SimServer.Session {
         @Override
         public short apiVersion() {
             return header.requestApiVersion();
+        }
+
+        @Override
+        public Access access() {
+            return Access.UNRESTRICTED;
         }
 
         @Override

@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.acl.TestAuthorizer;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
@@ -116,7 +117,7 @@ class KafkaListenerTest {
                 .serve(ApiKey.FETCH, AuthorizationRule.open(), this::fetching, ListenerKind.CLIENT)
                 .serve(ApiKey.METADATA, AuthorizationRule.open(), this::metadata, ListenerKind.CLIENT)
                 .serve(ApiKey.WRITE_TXN_MARKERS, AuthorizationRule.open(), this::never, ListenerKind.PEER)
-                .build(CLUSTER, NODE, () -> MetadataImage.EMPTY);
+                .build(CLUSTER, NODE, () -> MetadataImage.EMPTY, TestAuthorizer.NOT_ENFORCED);
         return new KafkaListener(
                 vertx,
                 "client",
@@ -468,7 +469,7 @@ class KafkaListenerTest {
                 null,
                 new TcpServer.Settings("127.0.0.1", port, 2, 100, 128),
                 new ConnectionResources(ConnectionLimits.defaults(), budget, pool, log),
-                new ApiTable.Builder().build(CLUSTER, NODE, () -> MetadataImage.EMPTY),
+                new ApiTable.Builder().build(CLUSTER, NODE, () -> MetadataImage.EMPTY, TestAuthorizer.NOT_ENFORCED),
                 new RequestMetrics(CLOCK),
                 new AuditLog(CLOCK));
         assertThatThrownBy(() -> second.start().toCompletableFuture().get())

@@ -14,6 +14,7 @@ import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.acl.TestAuthorizer;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;
@@ -58,7 +59,7 @@ class RequestMetricsTest {
                         ConnectionLimits.defaults(), new MemoryBudget(1 << 22), PooledByteBufAllocator.DEFAULT, log),
                 new ApiTable.Builder()
                         .serve(ApiKey.FETCH, AuthorizationRule.open(), this::fetch, ListenerKind.CLIENT)
-                        .build("AAAAAAAAAAAAAAAAAAAAAQ", 1, () -> MetadataImage.EMPTY),
+                        .build("AAAAAAAAAAAAAAAAAAAAAQ", 1, () -> MetadataImage.EMPTY, TestAuthorizer.NOT_ENFORCED),
                 figures,
                 new AuditLog(new SystemClock()));
     }

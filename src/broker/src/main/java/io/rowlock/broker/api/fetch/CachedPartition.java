@@ -5,6 +5,9 @@ import io.rowlock.broker.partition.PartitionListener;
 import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
 import java.util.UUID;
@@ -38,6 +41,7 @@ final class CachedPartition implements PartitionListener {
     private int lastFetchedEpoch;
 
     private @Nullable Partition partition;
+    private Access authorizedBy = Access.UNRESTRICTED;
     private ErrorCode lookupError = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     private long sentHighWatermark = -1;
     private long sentLogStart = -1;
@@ -67,14 +71,15 @@ final class CachedPartition implements PartitionListener {
         byName = true;
     }
 
-    /** Looks up the partition and subscribes to it. Repeats the lookup if the partition was deleted. */
-    void resolve(ReplicaManager partitions) {
+    /** Looks up the partition and subscribes to it. Repeats the lookup if the partition was deleted or the client's rights changed. */
+    void resolve(ReplicaManager partitions, Access access) {
         Partition known = partition;
-        if (known != null && !known.view().status().isTerminal()) {
+        if (known != null && !known.view().status().isTerminal() && access == authorizedBy) {
             return;
         }
         unsubscribe();
-        PartitionLookup found = byName ? partitions.find(topicName, index) : partitions.find(topicId, topicName, index);
+        authorizedBy = access;
+        PartitionLookup found = find(partitions, access);
         lookupError = found.error();
         partition = found.partition();
         if (partition != null) {
@@ -84,6 +89,19 @@ final class CachedPartition implements PartitionListener {
                 partition.subscribe(this);
             }
         }
+    }
+
+    private PartitionLookup find(ReplicaManager partitions, Access access) {
+        if (access != Access.UNRESTRICTED) {
+            String name = byName ? topicName : partitions.topicName(topicId);
+            if (name == null) {
+                return new PartitionLookup(null, ErrorCode.UNKNOWN_TOPIC_ID);
+            }
+            if (!access.authorize(AclOperation.READ, ResourceType.TOPIC, name)) {
+                return new PartitionLookup(null, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            }
+        }
+        return byName ? partitions.find(topicName, index) : partitions.find(topicId, topicName, index);
     }
 
     void unsubscribe() {

@@ -2,6 +2,7 @@ package io.rowlock.broker.api.fetch;
 
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.ports.Scheduler.Timer;
 import java.time.Duration;
 import java.util.List;
@@ -81,8 +82,10 @@ final class DelayedFetch {
         }
         context.markResumed();
         partitionSet.awaitChange(null);
+        Access access = context.access();
+        partitionSet.authorizeWith(access);
         List<CachedPartition> targets = partitionSet.pending();
-        targets.forEach(target -> target.resolve(partitions));
+        targets.forEach(target -> target.resolve(partitions, access));
         if (FetchPlan.needsDisk(targets, limits)) {
             planning = true;
             readers.execute(() -> planOnReader(targets));

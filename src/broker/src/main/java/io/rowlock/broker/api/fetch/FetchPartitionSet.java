@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
+import io.rowlock.broker.security.acl.Access;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -31,6 +32,8 @@ final class FetchPartitionSet {
     private volatile boolean waking;
 
     private volatile @Nullable Runnable waiter;
+
+    private Access access = Access.UNRESTRICTED;
 
     /** Creates a set for a consumer. */
     FetchPartitionSet(FetchSessionQuota slots) {
@@ -76,6 +79,14 @@ final class FetchPartitionSet {
         targets.clear();
         pending.clear();
         notifications.clear();
+    }
+
+    /** Makes all partitions pending if the client's rights changed, so that a revocation also fails the idle ones. */
+    void authorizeWith(Access current) {
+        if (current != access) {
+            access = current;
+            pending.addAll(targets.values());
+        }
     }
 
     int size() {

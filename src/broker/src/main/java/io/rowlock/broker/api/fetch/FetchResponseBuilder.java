@@ -109,7 +109,7 @@ final class FetchResponseBuilder {
     private boolean hasEmptyAbortedList(ErrorCode error) {
         return switch (error) {
             case NONE -> limits.visibility() == FetchVisibility.COMMITTED_CONSUMER;
-            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> true;
+            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED -> true;
             default -> false;
         };
     }

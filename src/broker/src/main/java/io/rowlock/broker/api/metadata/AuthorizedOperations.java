@@ -1,42 +1,27 @@
 package io.rowlock.broker.api.metadata;
 
-/**
- * Kafka's bit fields of authorized operations, in which bit n stands for the operation with code n. There is no
- * authorization, so all operations are allowed.
- */
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
+
+/** The values of the authorized-operations fields of responses. */
 public final class AuthorizedOperations {
 
-    /** The value if the client did not request the field. */
+    /** The value if the client did not request the operations. */
     public static final int OMITTED = Integer.MIN_VALUE;
 
-    private static final int READ = 3;
-    private static final int WRITE = 4;
-    private static final int CREATE = 5;
-    private static final int DELETE = 6;
-    private static final int ALTER = 7;
-    private static final int DESCRIBE = 8;
-    private static final int CLUSTER_ACTION = 9;
-    private static final int DESCRIBE_CONFIGS = 10;
-    private static final int ALTER_CONFIGS = 11;
-    private static final int IDEMPOTENT_WRITE = 12;
-
-    /** All operations on a cluster. */
-    static final int CLUSTER =
-            bits(CREATE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE, ALTER, DESCRIBE);
-
-    /** All operations on a topic. */
-    static final int TOPIC = bits(READ, WRITE, CREATE, DESCRIBE, DELETE, ALTER, DESCRIBE_CONFIGS, ALTER_CONFIGS);
-
-    /** All operations on a group. */
-    public static final int GROUP = bits(READ, DESCRIBE, DELETE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
+    /** All operations on a group. The authorization rule of DescribeGroups narrows them. */
+    public static final int GROUP = ResourceType.GROUP.operations();
 
     private AuthorizedOperations() {}
 
-    private static int bits(int... codes) {
-        int bits = 0;
-        for (int code : codes) {
-            bits |= 1 << code;
+    /** As in Kafka, only a client that may describe the cluster sees its operations. */
+    static int ofCluster(Access access, boolean requested) {
+        if (!requested) {
+            return OMITTED;
         }
-        return bits;
+        return access.authorizeCluster(AclOperation.DESCRIBE)
+                ? access.authorizedOperations(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
+                : 0;
     }
 }

@@ -44,10 +44,8 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
                 .setClusterId(now.clusterId())
                 .setControllerId(new ListenerView(now, context.listener()).controller(self))
                 .setBrokers(brokers(now, context.listener(), request.includeFencedBrokers()))
-                .setClusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations()
-                                ? AuthorizedOperations.CLUSTER
-                                : AuthorizedOperations.OMITTED));
+                .setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(
+                        context.access(), request.includeClusterAuthorizedOperations())));
     }
 
     private static List<DescribeClusterBroker> brokers(MetadataImage now, String listener, boolean includeFenced) {

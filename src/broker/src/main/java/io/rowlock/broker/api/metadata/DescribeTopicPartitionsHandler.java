@@ -9,6 +9,9 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest.TopicRequest;
@@ -47,10 +50,15 @@ public final class DescribeTopicPartitionsHandler
         }
         int limit = Math.max(1, Math.min(settings.maxRequestPartitionSizeLimit(), request.responsePartitionLimit()));
         MetadataImage now = image.get();
-        Page page = new Page(now, new ListenerView(now, context.listener()), limit);
+        Access access = context.access();
+        Page page = new Page(now, new ListenerView(now, context.listener()), access, limit);
         String from = cursor == null ? "" : cursor.topicName();
         boolean everything = request.topics().isEmpty();
         for (String name : names(request, now, from)) {
+            // Skipped before paging, so that the next cursor cannot name it.
+            if (everything && !access.permits(AclOperation.DESCRIBE, ResourceType.TOPIC, name)) {
+                continue;
+            }
             int firstPartition = cursor != null && name.equals(from) ? cursor.partitionIndex() : 0;
             if (!page.add(name, firstPartition, everything)) {
                 break;
@@ -90,14 +98,16 @@ public final class DescribeTopicPartitionsHandler
     private static final class Page {
         private final MetadataImage image;
         private final ListenerView view;
+        private final Access access;
         private final List<DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>();
         private final DescribeTopicPartitionsResponse response =
                 new DescribeTopicPartitionsResponse().setTopics(topics);
         private int remaining;
 
-        Page(MetadataImage image, ListenerView view, int limit) {
+        Page(MetadataImage image, ListenerView view, Access access, int limit) {
             this.image = image;
             this.view = view;
+            this.access = access;
             this.remaining = limit;
         }
 
@@ -109,6 +119,12 @@ public final class DescribeTopicPartitionsHandler
             if (remaining == 0) {
                 response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(0));
                 return false;
+            }
+            if (!access.authorize(AclOperation.DESCRIBE, ResourceType.TOPIC, name)) {
+                topics.add(new DescribeTopicPartitionsResponseTopic()
+                        .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
+                        .setName(name));
+                return true;
             }
             TopicInfo topic = image.topic(name);
             if (topic == null) {
@@ -125,7 +141,7 @@ public final class DescribeTopicPartitionsHandler
                     .setTopicId(topic.id())
                     .setIsInternal(topic.internal())
                     .setPartitions(partitions(topic.partitions().subList(begin, end)))
-                    .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC));
+                    .setTopicAuthorizedOperations(access.authorizedOperations(ResourceType.TOPIC, name)));
             remaining -= end - begin;
             if (end < total) {
                 response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(end));
@@ -134,7 +150,7 @@ public final class DescribeTopicPartitionsHandler
             return true;
         }
 
-        private static DescribeTopicPartitionsResponseTopic unknown(String name) {
+        private DescribeTopicPartitionsResponseTopic unknown(String name) {
             ErrorCode error = TopicNames.problem(name) == null
                     ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                     : ErrorCode.INVALID_TOPIC_EXCEPTION;
@@ -142,7 +158,7 @@ public final class DescribeTopicPartitionsHandler
                     .setErrorCode(error.code())
                     .setName(name)
                     .setIsInternal(TopicNames.isInternal(name))
-                    .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+                    .setTopicAuthorizedOperations(access.authorizedOperations(ResourceType.TOPIC, name));
         }
 
         private List<DescribeTopicPartitionsResponsePartition> partitions(List<PartitionInfo> partitions) {

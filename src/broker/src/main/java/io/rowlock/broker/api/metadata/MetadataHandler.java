@@ -2,10 +2,15 @@ package io.rowlock.broker.api.metadata;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.api.metadata.ListenerView.Reachable;
 import io.rowlock.broker.api.metadata.ListenerView.VersionRules;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
@@ -13,7 +18,10 @@ import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -46,20 +54,15 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
         ListenerView view = new ListenerView(now, context.listener());
         VersionRules rules =
                 new VersionRules(context.apiVersion() == 0, context.apiVersion() >= MISSING_LISTENER_VERSION);
-        MetadataTopics topics = new MetadataTopics(
-                now,
-                view,
-                rules,
-                request.includeTopicAuthorizedOperations() ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED);
+        MetadataTopics topics =
+                new MetadataTopics(now, view, rules, context.access(), request.includeTopicAuthorizedOperations());
         reply.accept(new MetadataResponse()
                 .setBrokers(brokers(view))
                 .setClusterId(now.clusterId())
                 .setControllerId(view.controller(self))
                 .setTopics(topics(context, request, topics, now))
-                .setClusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations()
-                                ? AuthorizedOperations.CLUSTER
-                                : AuthorizedOperations.OMITTED));
+                .setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(
+                        context.access(), request.includeClusterAuthorizedOperations())));
     }
 
     private List<MetadataResponseTopic> topics(
@@ -73,7 +76,25 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
         }
         boolean create = request.allowAutoTopicCreation() && autoCreation.enabled();
         return topics.byName(
-                requested, missing -> create ? autoCreation.request(missing, now) : MetadataTopics.unknown(missing));
+                requested, missing -> create ? autoCreate(context, missing, now) : MetadataTopics.unknown(missing));
+    }
+
+    /** Needs CREATE on the cluster or on the topic. */
+    private Map<String, ErrorCode> autoCreate(RequestContext context, Collection<String> names, MetadataImage now) {
+        Access access = context.access();
+        Map<String, ErrorCode> errors = new HashMap<>();
+        List<String> permitted = new ArrayList<>();
+        for (String name : names) {
+            if (access.permitsCluster(AclOperation.CREATE)
+                    || access.authorize(AclOperation.CREATE, ResourceType.TOPIC, name)) {
+                permitted.add(name);
+            } else {
+                errors.put(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            }
+        }
+        Consumer<String> audit = ChangeAudit.of(context, ApiKey.METADATA);
+        errors.putAll(autoCreation.request(permitted, now, name -> audit.accept("create topic " + name)));
+        return errors;
     }
 
     private static List<MetadataResponseBroker> brokers(ListenerView view) {

@@ -6,6 +6,9 @@ import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
@@ -30,13 +33,16 @@ final class MetadataTopics {
     private final MetadataImage image;
     private final ListenerView view;
     private final VersionRules rules;
-    private final int authorizedOperations;
+    private final Access access;
+    private final boolean includeOperations;
 
-    MetadataTopics(MetadataImage image, ListenerView view, VersionRules rules, int authorizedOperations) {
+    MetadataTopics(
+            MetadataImage image, ListenerView view, VersionRules rules, Access access, boolean includeOperations) {
         this.image = image;
         this.view = view;
         this.rules = rules;
-        this.authorizedOperations = authorizedOperations;
+        this.access = access;
+        this.includeOperations = includeOperations;
     }
 
     static boolean hasId(MetadataRequestTopic topic) {
@@ -59,7 +65,9 @@ final class MetadataTopics {
     List<MetadataResponseTopic> all() {
         List<MetadataResponseTopic> results = new ArrayList<>(image.topics().size());
         for (TopicInfo topic : image.topics()) {
-            results.add(known(topic));
+            if (access.permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
+                results.add(known(topic));
+            }
         }
         return results;
     }
@@ -71,13 +79,15 @@ final class MetadataTopics {
         for (MetadataRequestTopic each : requested) {
             if (hasId(each) && seen.add(each.topicId())) {
                 TopicInfo topic = image.topic(each.topicId());
-                results.add(
-                        topic != null
-                                ? known(topic)
-                                : new MetadataResponseTopic()
-                                        .setErrorCode(ErrorCode.UNKNOWN_TOPIC_ID.code())
-                                        .setName(null)
-                                        .setTopicId(each.topicId()));
+                if (topic != null && mayDescribe(topic.name())) {
+                    results.add(known(topic));
+                } else {
+                    ErrorCode error = topic == null ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+                    results.add(new MetadataResponseTopic()
+                            .setErrorCode(error.code())
+                            .setName(null)
+                            .setTopicId(each.topicId()));
+                }
             }
         }
         return results;
@@ -91,12 +101,19 @@ final class MetadataTopics {
         Set<String> missing = new LinkedHashSet<>();
         for (MetadataRequestTopic each : requested) {
             String name = each.name();
+            if (name != null && !seen.add(name)) {
+                continue;
+            }
             TopicInfo topic = name == null ? null : image.topic(name);
             if (name == null) {
                 results.add(failed(null, ErrorCode.INVALID_REQUEST));
+            } else if (!mayDescribe(name)) {
+                results.add(new MetadataResponseTopic()
+                        .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
+                        .setName(name));
             } else if (topic == null) {
                 missing.add(name);
-            } else if (seen.add(name)) {
+            } else {
                 results.add(known(topic));
             }
         }
@@ -109,12 +126,22 @@ final class MetadataTopics {
         return results;
     }
 
+    private boolean mayDescribe(String name) {
+        return access.authorize(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
+    }
+
+    private int operations(@Nullable String name) {
+        return includeOperations && name != null
+                ? access.authorizedOperations(ResourceType.TOPIC, name)
+                : AuthorizedOperations.OMITTED;
+    }
+
     private MetadataResponseTopic failed(@Nullable String name, ErrorCode error) {
         return new MetadataResponseTopic()
                 .setErrorCode(error.code())
                 .setName(name)
                 .setIsInternal(name != null && TopicNames.isInternal(name))
-                .setTopicAuthorizedOperations(authorizedOperations);
+                .setTopicAuthorizedOperations(operations(name));
     }
 
     private MetadataResponseTopic known(TopicInfo topic) {
@@ -136,6 +163,6 @@ final class MetadataTopics {
                 .setTopicId(topic.id())
                 .setIsInternal(topic.internal())
                 .setPartitions(partitions)
-                .setTopicAuthorizedOperations(authorizedOperations);
+                .setTopicAuthorizedOperations(operations(topic.name()));
     }
 }

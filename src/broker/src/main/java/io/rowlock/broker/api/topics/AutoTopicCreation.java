@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,10 +51,11 @@ public final class AutoTopicCreation {
     /**
      * Starts to create topics that {@code image} does not have.
      *
+     * @param onCreated receives the name of each created topic, on any thread
      * @return the error for each name: UNKNOWN_TOPIC_OR_PARTITION while it is being created, or the reason why it
      *     cannot be
      */
-    public Map<String, ErrorCode> request(Collection<String> names, MetadataImage image) {
+    public Map<String, ErrorCode> request(Collection<String> names, MetadataImage image, Consumer<String> onCreated) {
         Map<String, ErrorCode> errors = new HashMap<>();
         List<NewTopic> wanted = new ArrayList<>();
         if (inFlight.size() >= IN_FLIGHT_MAX) {
@@ -83,19 +85,23 @@ public final class AutoTopicCreation {
             // Clients retry often. The full disk is logged once elsewhere, not for each attempt.
             wanted.forEach(topic -> inFlight.remove(topic.name()));
         } else if (!wanted.isEmpty()) {
-            create(wanted);
+            create(wanted, onCreated);
         }
         return errors;
     }
 
-    private void create(List<NewTopic> topics) {
+    private void create(List<NewTopic> topics, Consumer<String> onCreated) {
         creator.create(topics).whenComplete((outcomes, failure) -> {
             topics.forEach(topic -> inFlight.remove(topic.name()));
-            report(topics, outcomes, failure);
+            report(topics, outcomes, failure, onCreated);
         });
     }
 
-    private static void report(List<NewTopic> topics, @Nullable List<Outcome> outcomes, @Nullable Throwable failure) {
+    private static void report(
+            List<NewTopic> topics,
+            @Nullable List<Outcome> outcomes,
+            @Nullable Throwable failure,
+            Consumer<String> onCreated) {
         for (int i = 0; i < topics.size(); i++) {
             String name = topics.get(i).name();
             if (outcomes == null || failure != null) {
@@ -111,6 +117,7 @@ public final class AutoTopicCreation {
                 }
             } else {
                 LOG.log(System.Logger.Level.INFO, "Topic {0} was auto-created", name);
+                onCreated.accept(name);
             }
         }
     }

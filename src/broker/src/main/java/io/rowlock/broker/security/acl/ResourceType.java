@@ -47,7 +47,7 @@ public enum ResourceType {
     }
 
     /** The operations that apply to this type, as a bit field. */
-    int operations() {
+    public int operations() {
         return operations;
     }
 }

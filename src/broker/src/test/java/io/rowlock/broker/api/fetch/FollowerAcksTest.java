@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.SimulatedPartitions;
 import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
@@ -48,7 +49,7 @@ class FollowerAcksTest {
         FetchPartitionSet interest = new FetchPartitionSet(new FetchSessionQuota(1, 1 << 20), FetcherKind.REPLICAS);
         CachedPartition target = interest.add(TOPIC, "", 0);
         target.update(asked);
-        target.resolve(sim.partitions());
+        target.resolve(sim.partitions(), Access.UNRESTRICTED);
         FetchLimits limits = new FetchLimits(0, 1_000, FetchVisibility.REPLICA, any -> false, null);
         return FetchPlan.of(List.of(target), limits).results().get(0).error();
     }

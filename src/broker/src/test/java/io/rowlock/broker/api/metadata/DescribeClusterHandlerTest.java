@@ -55,7 +55,7 @@ class DescribeClusterHandlerTest {
         assertThat(cluster.connection(0)
                         .answer(handler, new DescribeClusterRequest().setIncludeClusterAuthorizedOperations(true))
                         .clusterAuthorizedOperations())
-                .isEqualTo(AuthorizedOperations.CLUSTER);
+                .isEqualTo(0b1_1111_1010_0000);
     }
 
     @Test

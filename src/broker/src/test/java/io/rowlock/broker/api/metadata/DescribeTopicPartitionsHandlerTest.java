@@ -83,7 +83,7 @@ class DescribeTopicPartitionsHandlerTest {
         cluster.stop(2);
         DescribeTopicPartitionsResponseTopic answer = ask(named("a")).topics().get(0);
         assertThat(answer.topicId()).isEqualTo(topic.id());
-        assertThat(answer.topicAuthorizedOperations()).isEqualTo(AuthorizedOperations.TOPIC);
+        assertThat(answer.topicAuthorizedOperations()).isEqualTo(0b1101_1111_1000);
         assertThat(answer.partitions()).singleElement().satisfies(partition -> {
             assertThat(partition.errorCode()).isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE.code());
             assertThat(partition.leaderId()).isEqualTo(-1);

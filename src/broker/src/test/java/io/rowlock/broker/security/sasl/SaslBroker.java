@@ -86,7 +86,7 @@ public final class SaslBroker implements AutoCloseable {
                         1,
                         Durability.ASYNC,
                         0,
-                        BrokerSettings.of(settings),
+                        BrokerSettings.of(withoutRestrictions(settings)),
                         2,
                         List.of(users).stream()
                                 .map(user -> new InitialUser(user, password(user)))
@@ -106,6 +106,12 @@ public final class SaslBroker implements AutoCloseable {
                                 port,
                                 new ListenerSecurity(SecurityProtocol.SASL_PLAINTEXT, mechanisms)),
                         new RunningBroker.Address("open", HOST, plaintextPort)));
+    }
+
+    private static Map<String, String> withoutRestrictions(Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putIfAbsent("allow.everyone.if.no.acl.found", "true");
+        return all;
     }
 
     public static String password(String user) {

@@ -1,0 +1,42 @@
+package io.rowlock.broker.api.acl;
+
+import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.MetadataUpdates;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.protocol.ApiKey;
+import java.util.function.Supplier;
+
+/** Registers the ACL APIs. They work before ACLs are enforced, so that an operator can prepare an open cluster. */
+public final class AclApis {
+
+    private AclApis() {}
+
+    public static void serve(
+            ApiTable.Builder apis, Supplier<MetadataImage> image, MetadataStore store, MetadataUpdates updates) {
+        apis.serve(
+                ApiKey.DESCRIBE_ACLS,
+                AuthorizationRule.cluster(
+                        AclOperation.DESCRIBE,
+                        (request, error) -> DescribeAclsHandler.failed(error, error.defaultMessage())),
+                new DescribeAclsHandler(image),
+                ListenerKind.CLIENT);
+        apis.serve(
+                ApiKey.CREATE_ACLS,
+                AuthorizationRule.cluster(
+                        AclOperation.ALTER,
+                        (request, error) -> CreateAclsHandler.failed(request, error, error.defaultMessage())),
+                new CreateAclsHandler(store, updates),
+                ListenerKind.CLIENT);
+        apis.serve(
+                ApiKey.DELETE_ACLS,
+                AuthorizationRule.cluster(
+                        AclOperation.ALTER,
+                        (request, error) -> DeleteAclsHandler.failed(request, error, error.defaultMessage())),
+                new DeleteAclsHandler(store, updates),
+                ListenerKind.CLIENT);
+    }
+}

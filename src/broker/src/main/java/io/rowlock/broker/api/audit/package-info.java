@@ -1,0 +1,5 @@
+/** The audit lines of administrative APIs. */
+@NullMarked
+package io.rowlock.broker.api.audit;
+
+import org.jspecify.annotations.NullMarked;

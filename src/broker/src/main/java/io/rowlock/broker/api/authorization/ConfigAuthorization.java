@@ -1,0 +1,85 @@
+package io.rowlock.broker.api.authorization;
+
+import static io.rowlock.broker.api.authorization.Rules.checkCluster;
+import static io.rowlock.broker.api.authorization.Rules.checkGroup;
+import static io.rowlock.broker.api.authorization.Rules.checkTopic;
+import static io.rowlock.broker.api.authorization.Rules.perItem;
+import static io.rowlock.broker.security.acl.AclOperation.ALTER_CONFIGS;
+import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE_CONFIGS;
+
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.api.configs.ResourceTypes;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AlterConfigsRequest;
+import io.rowlock.protocol.message.AlterConfigsResponse;
+import io.rowlock.protocol.message.DescribeConfigsRequest;
+import io.rowlock.protocol.message.DescribeConfigsResponse;
+import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
+import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
+import io.rowlock.protocol.message.ListConfigResourcesRequest;
+import io.rowlock.protocol.message.ListConfigResourcesResponse;
+
+/** Authorizes the config APIs. */
+public final class ConfigAuthorization {
+
+    private ConfigAuthorization() {}
+
+    public static AuthorizationRule<DescribeConfigsRequest, DescribeConfigsResponse> describeConfigs() {
+        return perItem(
+                DescribeConfigsRequest::resources,
+                DescribeConfigsRequest::setResources,
+                DescribeConfigsResponse::results,
+                DescribeConfigsResponse::setResults,
+                (access, resource) -> check(access, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName()),
+                (resource, error) -> new DescribeConfigsResult()
+                        .setResourceType(resource.resourceType())
+                        .setResourceName(resource.resourceName())
+                        .setErrorCode(error.code())
+                        .setErrorMessage(error.defaultMessage()));
+    }
+
+    public static AuthorizationRule<AlterConfigsRequest, AlterConfigsResponse> alterConfigs() {
+        return perItem(
+                AlterConfigsRequest::resources,
+                AlterConfigsRequest::setResources,
+                AlterConfigsResponse::responses,
+                AlterConfigsResponse::setResponses,
+                (access, resource) -> check(access, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
+                (resource, error) -> new AlterConfigsResponse.AlterConfigsResourceResponse()
+                        .setResourceType(resource.resourceType())
+                        .setResourceName(resource.resourceName())
+                        .setErrorCode(error.code())
+                        .setErrorMessage(error.defaultMessage()));
+    }
+
+    public static AuthorizationRule<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>
+            incrementalAlterConfigs() {
+        return perItem(
+                IncrementalAlterConfigsRequest::resources,
+                IncrementalAlterConfigsRequest::setResources,
+                IncrementalAlterConfigsResponse::responses,
+                IncrementalAlterConfigsResponse::setResponses,
+                (access, resource) -> check(access, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
+                (resource, error) -> new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse()
+                        .setResourceType(resource.resourceType())
+                        .setResourceName(resource.resourceName())
+                        .setErrorCode(error.code())
+                        .setErrorMessage(error.defaultMessage()));
+    }
+
+    public static AuthorizationRule<ListConfigResourcesRequest, ListConfigResourcesResponse> listConfigResources() {
+        return AuthorizationRule.cluster(
+                DESCRIBE_CONFIGS, (request, error) -> new ListConfigResourcesResponse().setErrorCode(error.code()));
+    }
+
+    private static ErrorCode check(Access access, AclOperation operation, byte type, String name) {
+        return switch (type) {
+            case ResourceTypes.TOPIC -> checkTopic(access, operation, name);
+            case ResourceTypes.GROUP -> checkGroup(access, operation, name);
+            default -> checkCluster(access, operation);
+        };
+    }
+}

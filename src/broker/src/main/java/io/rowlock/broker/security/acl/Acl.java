@@ -1,0 +1,86 @@
+package io.rowlock.broker.security.acl;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Allows or denies one operation on a resource pattern.
+ *
+ * @param principal {@code type:name}, or {@link #ANY_PRINCIPAL}
+ * @param host an IP address, a CIDR range, or {@link #WILDCARD}
+ */
+public record Acl(
+        ResourceType resourceType,
+        PatternType patternType,
+        String resourceName,
+        String principal,
+        String host,
+        AclOperation operation,
+        Permission permission) {
+
+    public static final String WILDCARD = "*";
+    public static final String ANY_PRINCIPAL = "User:*";
+
+    static Acl fromKey(List<String> key) {
+        return new Acl(
+                ResourceType.valueOf(key.get(0)),
+                PatternType.valueOf(key.get(1)),
+                key.get(2),
+                key.get(3),
+                key.get(4),
+                AclOperation.valueOf(key.get(5)),
+                Permission.valueOf(key.get(6)));
+    }
+
+    /** The key of the stored entry, which has no value. The view {@code rowlock.v_acls} reads it too. */
+    List<String> key() {
+        return List.of(
+                resourceType.name(),
+                patternType.name(),
+                resourceName,
+                principal,
+                host,
+                operation.name(),
+                permission.name());
+    }
+
+    /** Returns why this ACL cannot be stored, or null. */
+    public @Nullable String problem() {
+        String key = String.join("", key());
+        if (key.getBytes(StandardCharsets.UTF_8).length > EntryEditor.MAX_KEY_BYTES) {
+            return "An ACL can have at most " + EntryEditor.MAX_KEY_BYTES + " bytes.";
+        }
+        if (key.indexOf('\0') >= 0) {
+            return "An ACL cannot contain a NUL character.";
+        }
+        if (resourceName.isEmpty()) {
+            return "The resource name is empty.";
+        }
+        if (resourceType == ResourceType.CLUSTER && !resourceName.equals(ResourceType.CLUSTER_NAME)) {
+            return "The cluster resource must be named " + ResourceType.CLUSTER_NAME + ", not '" + resourceName + "'.";
+        }
+        if (principal.indexOf(':') < 0) {
+            return "Principal '" + principal + "' has no type. Write it like User:alice.";
+        }
+        if (host.isEmpty() || (host.contains("/") && AddressRange.parse(host) == null)) {
+            return "Host '" + host + "' is invalid. Write *, an IP address, or a range like 10.0.0.0/8.";
+        }
+        return null;
+    }
+
+    /** Whether the pattern selects the resource of that name. */
+    boolean covers(String name) {
+        return patternType == PatternType.PREFIXED
+                ? name.startsWith(resourceName)
+                : resourceName.equals(name) || resourceName.equals(WILDCARD);
+    }
+
+    /** The form in the audit log. */
+    @Override
+    public String toString() {
+        return permission + " " + operation + " on " + patternType + " " + resourceType.describe(resourceName) + " for "
+                + principal + " from " + host;
+    }
+}

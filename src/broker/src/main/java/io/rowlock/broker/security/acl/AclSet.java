@@ -1,0 +1,97 @@
+package io.rowlock.broker.security.acl;
+
+import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** One version of the cluster's ACLs, indexed by resource and principal. Immutable. */
+public final class AclSet {
+
+    private static final AclSet EMPTY = new AclSet(List.of());
+
+    static final EntryKind<AclSet> STORED = new EntryKind<>(
+            "acl",
+            rows -> rows.isEmpty()
+                    ? EMPTY
+                    : new AclSet(rows.keySet().stream().map(Acl::fromKey).toList()));
+
+    /** Denies everything to every principal. */
+    static final AclSet DENY_ALL = new AclSet(Arrays.stream(ResourceType.values())
+            .map(type -> new Acl(
+                    type,
+                    PatternType.LITERAL,
+                    Acl.WILDCARD,
+                    Acl.ANY_PRINCIPAL,
+                    Acl.WILDCARD,
+                    AclOperation.ALL,
+                    Permission.DENY))
+            .toList());
+
+    /** The ACLs of one resource type: by resource name or prefix, then by principal. */
+    private static final class Index {
+        final Map<String, Map<String, List<Acl>>> literals = new HashMap<>();
+        final Map<String, Map<String, List<Acl>>> prefixes = new HashMap<>();
+        final Set<Integer> prefixLengths = new TreeSet<>();
+
+        void add(Acl acl) {
+            boolean prefixed = acl.patternType() == PatternType.PREFIXED;
+            if (prefixed) {
+                prefixLengths.add(acl.resourceName().length());
+            }
+            (prefixed ? prefixes : literals)
+                    .computeIfAbsent(acl.resourceName(), name -> new HashMap<>(2))
+                    .computeIfAbsent(acl.principal(), principal -> new ArrayList<>(2))
+                    .add(acl);
+        }
+    }
+
+    private final List<Acl> all;
+    private final Map<ResourceType, Index> byType = new EnumMap<>(ResourceType.class);
+
+    AclSet(List<Acl> acls) {
+        this.all = List.copyOf(acls);
+        all.forEach(acl ->
+                byType.computeIfAbsent(acl.resourceType(), type -> new Index()).add(acl));
+    }
+
+    public static AclSet in(MetadataImage image) {
+        return image.entries().get(STORED);
+    }
+
+    /** All ACLs, in no particular order. */
+    public List<Acl> all() {
+        return all;
+    }
+
+    /** Returns the ACLs of each pattern that covers a resource, by principal. */
+    List<Map<String, List<Acl>>> covering(ResourceType type, String name) {
+        Index index = byType.get(type);
+        if (index == null) {
+            return List.of();
+        }
+        List<Map<String, List<Acl>>> found = new ArrayList<>();
+        addIfPresent(found, index.literals.get(name));
+        addIfPresent(found, index.literals.get(Acl.WILDCARD));
+        for (int length : index.prefixLengths) {
+            if (length > name.length()) {
+                break;
+            }
+            addIfPresent(found, index.prefixes.get(name.substring(0, length)));
+        }
+        return found;
+    }
+
+    private static <T> void addIfPresent(List<T> list, @Nullable T element) {
+        if (element != null) {
+            list.add(element);
+        }
+    }
+}

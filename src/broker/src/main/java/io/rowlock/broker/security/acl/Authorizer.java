@@ -1,0 +1,75 @@
+package io.rowlock.broker.security.acl;
+
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.AuthorizationMode;
+import io.rowlock.broker.security.Principal;
+import io.rowlock.protocol.ApiKey;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Authorizes a node's clients from its metadata image, so it works while PostgreSQL is down. Thread-safe. */
+public final class Authorizer {
+
+    /**
+     * @param superUsers principals in the form {@code type:name}, which no ACL restricts
+     * @param allowIfNoAcl whether a resource that no ACL covers is open to all principals
+     */
+    public record Settings(Set<String> superUsers, boolean allowIfNoAcl) {}
+
+    private final Supplier<MetadataImage> image;
+    private final Settings settings;
+    private final BooleanSupplier superUsersOnly;
+    private final AuditLog audit;
+    private final Map<ApiKey, LongAdder> denials = new ConcurrentHashMap<>();
+
+    /** @param superUsersOnly true while the stored ACLs cannot be trusted; called for each request */
+    public Authorizer(
+            Supplier<MetadataImage> image, Settings settings, BooleanSupplier superUsersOnly, AuditLog audit) {
+        this.image = image;
+        this.settings = settings;
+        this.superUsersOnly = superUsersOnly;
+        this.audit = audit;
+    }
+
+    /** @param client null if the address is unknown */
+    public ConnectionAuthorizer forConnection(@Nullable InetSocketAddress client) {
+        return new ConnectionAuthorizer(this, client);
+    }
+
+    /** Returns the ACLs that apply now, or null if ACLs are not enforced. */
+    @Nullable
+    AclSet enforcedAcls() {
+        if (superUsersOnly.getAsBoolean()) {
+            return AclSet.DENY_ALL;
+        }
+        MetadataImage now = image.get();
+        return AuthorizationMode.isEnforced(now) ? AclSet.in(now) : null;
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    void onDenied(
+            Principal principal,
+            @Nullable InetSocketAddress client,
+            ApiKey api,
+            AclOperation operation,
+            String resource) {
+        denials.computeIfAbsent(api, any -> new LongAdder()).increment();
+        audit.denied(principal, client, api.apiName(), operation.name(), resource);
+    }
+
+    /** Reports the number of denials of each API that had one. */
+    public void readDenials(BiConsumer<ApiKey, Long> sink) {
+        denials.forEach((api, count) -> sink.accept(api, count.sum()));
+    }
+}

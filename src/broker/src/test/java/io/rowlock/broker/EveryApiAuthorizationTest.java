@@ -1,0 +1,177 @@
+package io.rowlock.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.PatternType;
+import io.rowlock.broker.security.acl.Permission;
+import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ApiVersionsRequest;
+import io.rowlock.protocol.message.ApiVersionsResponse;
+import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
+import io.rowlock.protocol.message.DescribeLogDirsResponse;
+import io.rowlock.protocol.message.FetchResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every version of every advertised API requires Kafka's rights. A new API fails here until {@link GuardedRequests} has it. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EveryApiAuthorizationTest {
+
+    /** These never return an authorization error. {@link AuthorizationTest} covers what the last two omit. */
+    private static final Set<ApiKey> NEVER_DENIED = Set.of(
+            ApiKey.API_VERSIONS,
+            ApiKey.SASL_HANDSHAKE,
+            ApiKey.SASL_AUTHENTICATE,
+            ApiKey.DESCRIBE_CLUSTER,
+            ApiKey.LIST_GROUPS);
+
+    private static final Map<ResourceType, ErrorCode> DENIALS = Map.of(
+            ResourceType.TOPIC, ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            ResourceType.GROUP, ErrorCode.GROUP_AUTHORIZATION_FAILED,
+            ResourceType.CLUSTER, ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+
+    private static final Pattern ERROR_FIELD = Pattern.compile("\\berrorCode=(-?\\d+)");
+
+    private SecuredBroker secured;
+    private BrokerClient client;
+    private int names;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws IOException {
+        secured = new SecuredBroker(data);
+        client = new BrokerClient(secured.broker);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        client.close();
+        secured.close();
+    }
+
+    Stream<ApiVersion> apis() throws IOException {
+        ApiVersionsResponse advertised =
+                (ApiVersionsResponse) client.ask(ApiKey.API_VERSIONS, 0, new ApiVersionsRequest());
+        return advertised.apiKeys().stream().filter(api -> !NEVER_DENIED.contains(key(api)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("apis")
+    void aRequestThatLacksARightIsDeniedAndHasNoEffect(ApiVersion advertised) throws IOException {
+        ApiKey api = key(advertised);
+        GuardedRequests requests = newTopicAndGroup();
+        String before = state(requests);
+        List<Acl> rights = requests.of(api, advertised.maxVersion()).rights();
+        for (int granted = 0; granted < rights.size(); granted++) {
+            Acl missing = rights.get(granted);
+            for (List<Acl> acls : List.of(rights.subList(0, granted), nearlyEnough(rights, missing))) {
+                secured.enforce(acls.toArray(Acl[]::new));
+                long metadataVersion = secured.metadataVersion();
+                for (int version = api.lowestVersion(); version <= advertised.maxVersion(); version++) {
+                    ApiMessage response =
+                            client.ask(api, version, requests.of(api, version).request());
+                    if (response instanceof DescribeLogDirsResponse dirs && version < 3) {
+                        assertThat(dirs.results())
+                                .as("this version has no error field")
+                                .isEmpty();
+                    } else {
+                        assertThat(errors(response))
+                                .as("%s v%d with %s", api, version, acls)
+                                .containsExactly(DENIALS.get(missing.resourceType()));
+                    }
+                }
+                assertThat(secured.metadataVersion()).isEqualTo(metadataVersion);
+            }
+        }
+        secured.open();
+        assertThat(state(requests)).isEqualTo(before);
+    }
+
+    /** Allows everything on each type in {@code rights}, and denies the one operation. */
+    private static List<Acl> nearlyEnough(List<Acl> rights, Acl missing) {
+        Acl denial = new Acl(
+                missing.resourceType(),
+                PatternType.LITERAL,
+                missing.resourceName(),
+                "User:*",
+                "*",
+                missing.operation(),
+                Permission.DENY);
+        return Stream.concat(
+                        rights.stream()
+                                .map(right -> SecuredBroker.allow(
+                                        AclOperation.ALL, right.resourceType(), right.resourceName())),
+                        Stream.of(denial))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("apis")
+    void theRequiredRightsAreEnough(ApiVersion advertised) throws IOException {
+        ApiKey api = key(advertised);
+        for (int version : List.of((int) api.lowestVersion(), (int) advertised.maxVersion())) {
+            GuardedRequests.Guarded guarded = newTopicAndGroup().of(api, version);
+            secured.enforce(guarded.rights().toArray(Acl[]::new));
+            assertThat(errors(client.ask(api, version, guarded.request())))
+                    .as("%s v%d", api, version)
+                    .doesNotContainAnyElementsOf(DENIALS.values());
+        }
+    }
+
+    /** The topic has one record, and the group has committed offset 1. */
+    private GuardedRequests newTopicAndGroup() throws IOException {
+        secured.open();
+        String topic = "topic-" + names++;
+        GuardedRequests requests = new GuardedRequests(topic, client.create(topic, 1, Map.of()), "group-" + names);
+        client.append(requests.topicId(), 0, 1);
+        assertThat(errors(client.ask(ApiKey.OFFSET_COMMIT, 9, requests.commit(9, 1))))
+                .isEmpty();
+        return requests;
+    }
+
+    /** The state that the metadata version does not cover: log offsets, committed offsets and members. */
+    private String state(GuardedRequests requests) throws IOException {
+        FetchResponse.PartitionData log = BrokerClient.only(client.fetch(requests.fetch(BrokerClient.FETCH_VERSION)));
+        return log.logStartOffset() + " to " + log.highWatermark()
+                + client.ask(ApiKey.OFFSET_FETCH, 9, requests.fetchOffsets(9))
+                + client.ask(
+                        ApiKey.DESCRIBE_GROUPS,
+                        5,
+                        requests.of(ApiKey.DESCRIBE_GROUPS, 5).request());
+    }
+
+    private static Set<ErrorCode> errors(ApiMessage response) {
+        return ERROR_FIELD
+                .matcher(response.toString())
+                .results()
+                .map(field -> ErrorCode.forCode(Short.parseShort(field.group(1))))
+                .filter(error -> error != ErrorCode.NONE)
+                .collect(Collectors.toSet());
+    }
+
+    private static ApiKey key(ApiVersion api) {
+        return Arrays.stream(ApiKey.values())
+                .filter(key -> key.id() == api.apiKey())
+                .findFirst()
+                .orElseThrow();
+    }
+}
