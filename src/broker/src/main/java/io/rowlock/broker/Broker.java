@@ -30,6 +30,8 @@ import io.rowlock.broker.replication.ReplicaFetcherManager;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.acl.Authorizer;
+import io.rowlock.broker.security.peer.AuthenticatedNetwork;
+import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
@@ -197,7 +199,12 @@ public final class Broker {
                 new AuditLog(ports.clock()));
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
         this.partitionServices = new PartitionServices(config, ports, stores, lease, threads, directory, liveSettings);
-        this.authenticator = new Authenticator(settings.sasl(), metadata::image, ports.clock(), threads.logins());
+        this.authenticator = new Authenticator(
+                new PeerAuthenticator(config.nodeId(), metadata::image, ports.clock()),
+                settings.sasl(),
+                metadata::image,
+                ports.clock(),
+                threads.logins());
         this.description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
         this.groups = new GroupCoordinator(
@@ -244,6 +251,11 @@ public final class Broker {
         metadata.addListener(partitionServices.partitions()::apply);
         metadata.addListener(partitionServices.recoveryReporter()::apply);
         partitionServices.start();
+    }
+
+    /** Returns a network whose connections are authenticated with the cluster secret, as peer listeners require. */
+    PeerNetwork authenticated(PeerNetwork network) {
+        return new AuthenticatedNetwork(network, authenticator.peers(), ports.clock());
     }
 
     /**

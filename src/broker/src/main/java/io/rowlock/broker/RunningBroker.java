@@ -193,7 +193,7 @@ public final class RunningBroker {
         }
         if (!peers.isEmpty()) {
             broker.startReplication(
-                    network(config, ports, "rowlock-node-" + config.nodeId()),
+                    broker.authenticated(network(config, ports, "rowlock-node-" + config.nodeId())),
                     member::brokerEpoch,
                     broker.startElections(member),
                     reachability.start());

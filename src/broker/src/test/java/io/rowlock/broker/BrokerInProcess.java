@@ -215,7 +215,8 @@ public final class BrokerInProcess implements AutoCloseable {
                         Duration.ofMinutes(1)),
                 bounds.fetchNotesBytesMax());
         broker.start();
-        network = new PartitionableNetwork(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId));
+        network = new PartitionableNetwork(
+                broker.authenticated(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId)));
         if (peerReservation != null) {
             peerReservation.close();
             openPeerListener(Objects.requireNonNull(endpoints.get("peer")).port());

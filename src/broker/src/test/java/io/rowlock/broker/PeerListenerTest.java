@@ -3,8 +3,11 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.peer.AuthenticatedNetwork;
+import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.net.peer.TcpPeerNetwork;
@@ -33,8 +36,13 @@ class PeerListenerTest {
 
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
 
-    private static PeerConnection connect(BrokerInProcess broker, int port) throws Exception {
-        return Wait.result(new TcpPeerNetwork(broker.vertx(), new SystemClock(), 1 << 20, "node-2")
+    private PeerConnection connect(BrokerInProcess broker, int port) throws Exception {
+        SystemClock clock = new SystemClock();
+        MetadataImage image = PeerLogins.withPeerPort(PeerLogins.image(store), 1, port);
+        return Wait.result(new AuthenticatedNetwork(
+                        new TcpPeerNetwork(broker.vertx(), clock, 1 << 20, "node-2"),
+                        new PeerAuthenticator(2, () -> image, clock),
+                        clock)
                 .connect("127.0.0.1", port, LIMIT));
     }
 

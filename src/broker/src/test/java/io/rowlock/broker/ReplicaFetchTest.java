@@ -73,7 +73,7 @@ class ReplicaFetchTest {
 
     @BeforeEach
     void connect() throws IOException {
-        follower = new RawClient(peerPort);
+        follower = PeerLogins.connect(peerPort, FOLLOWER, store);
         client = new BrokerClient(broker);
     }
 
@@ -86,6 +86,11 @@ class ReplicaFetchTest {
     @AfterAll
     void stop() throws IOException {
         broker.close();
+    }
+
+    private void reconnectAs(int node) throws IOException {
+        follower.close();
+        follower = PeerLogins.connect(peerPort, node, store);
     }
 
     private long register(int node) {
@@ -210,12 +215,15 @@ class ReplicaFetchTest {
         FetchPartition from = at(0, 0, leaderEpoch(id), -1);
         assertThat(refusal(BrokerClient.toFetch(inTopic(id, from)))).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
         assertThat(refusal(toFetch(id, from).setClusterId("another"))).isEqualTo(ErrorCode.INCONSISTENT_CLUSTER_ID);
+        reconnectAs(3);
         assertThat(refusal(BrokerClient.toFetch(inTopic(id, from))
                         .setReplicaState(new ReplicaState().setReplicaId(3).setReplicaEpoch(brokerEpoch))))
                 .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
+        reconnectAs(1);
         assertThat(refusal(BrokerClient.toFetch(inTopic(id, from))
                         .setReplicaState(new ReplicaState().setReplicaId(1).setReplicaEpoch(brokerEpoch))))
                 .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
+        reconnectAs(FOLLOWER);
         assertThat(refusal(BrokerClient.toFetch(inTopic(id, from))
                         .setReplicaState(
                                 new ReplicaState().setReplicaId(FOLLOWER).setReplicaEpoch(brokerEpoch - 1))))

@@ -11,6 +11,8 @@ import io.rowlock.broker.cluster.membership.ControlledShutdownTest;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.membership.MinIsrWait;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.config.BrokerSettings;
@@ -87,7 +89,8 @@ class RollingRestartTest {
                     store,
                     clock,
                     scheduler,
-                    new NodeRegistration(id, directory.id(), null, endpoints, LEASE),
+                    new NodeRegistration(id, directory.id(), null, endpoints, LEASE)
+                            .with(new NodeSecurity(false, ClusterSecret.generate())),
                     new ControlledShutdownTest.Silent());
             Wait.result(membership.join());
             metadata.start();

@@ -57,6 +57,8 @@ final class ClientConnection implements RequestHandler {
     private final BoundedLog log;
     /** Null if the listener does not use SASL. */
     private final @Nullable SaslSession sasl;
+    /** Null on a client listener. */
+    private final @Nullable PeerSession peer;
 
     private final ConnectionAuthorizer authorizer;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
@@ -80,6 +82,12 @@ final class ClientConnection implements RequestHandler {
         this.apis = apis;
         this.metrics = metrics;
         this.log = log;
+        this.peer = kind == ListenerKind.PEER
+                ? new PeerSession(
+                        connection,
+                        Objects.requireNonNull(authenticator).peers(),
+                        authenticator.settings().timeout())
+                : null;
         this.sasl = security.protocol().usesSasl()
                 ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
                 : null;
@@ -88,7 +96,7 @@ final class ClientConnection implements RequestHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        if (sasl != null && sasl.takeRawToken(exchange)) {
+        if ((sasl != null && sasl.takeRawToken(exchange)) || (peer != null && peer.take(exchange))) {
             return;
         }
         ClientRequest request;
@@ -110,6 +118,9 @@ final class ClientConnection implements RequestHandler {
             }
             request = new ClientRequest(this, exchange, api, header, version, metrics.of(kind, api.key()));
             body = ElementLimit.within(REQUEST_ELEMENTS_MAX, () -> api.key().readRequest(frame, version));
+            if (peer != null) {
+                peer.requireOwnNodeId(body);
+            }
         } catch (MalformedMessageException | IndexOutOfBoundsException e) {
             closeWithWarning(exchange, String.valueOf(e.getMessage()));
             return;
@@ -164,6 +175,9 @@ final class ClientConnection implements RequestHandler {
         closed = true;
         if (sasl != null) {
             sasl.closed();
+        }
+        if (peer != null) {
+            peer.closed();
         }
         closeActions.forEach(Runnable::run);
         closeActions.clear();

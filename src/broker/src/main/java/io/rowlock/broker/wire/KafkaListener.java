@@ -18,7 +18,7 @@ public final class KafkaListener {
 
     /**
      * @param name as in the configuration, such as {@code client}
-     * @param authenticator required if the listener uses SASL
+     * @param authenticator required if the listener uses SASL, or is for peers
      * @param apis the served APIs, of which this listener uses those for {@code kind}
      * @param metrics shared by all listeners of the node
      */

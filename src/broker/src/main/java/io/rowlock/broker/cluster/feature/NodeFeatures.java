@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.feature;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +30,15 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
 
     /** A declaration holds only for its broker epoch: the node may have registered again with an older release. */
     static NodeFeatures of(NodeInfo node, EntryEditor entries) {
-        List<String> value = entries.get(DECLARED).get(key(node.id()));
+        return decode(node, entries.get(DECLARED));
+    }
+
+    public static NodeFeatures of(NodeInfo node, MetadataImage image) {
+        return decode(node, image.entries().get(DECLARED));
+    }
+
+    private static NodeFeatures decode(NodeInfo node, Map<List<String>, List<String>> declared) {
+        List<String> value = declared.get(key(node.id()));
         if (value == null || Long.parseLong(value.get(0)) != node.brokerEpoch()) {
             return UNDECLARED;
         }

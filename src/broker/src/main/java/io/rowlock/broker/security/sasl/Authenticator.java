@@ -6,6 +6,7 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.SaslMechanism;
+import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.ports.Clock;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class Authenticator {
     /** Names the mechanism of a client that chose none of the known ones. */
     private static final String NO_MECHANISM = "none";
 
+    private final PeerAuthenticator peers;
     private final SaslSettings settings;
     private final Supplier<MetadataImage> image;
     private final Clock clock;
@@ -31,7 +33,13 @@ public final class Authenticator {
     private final Map<List<String>, LongAdder> outcomes = new ConcurrentHashMap<>();
 
     /** @param logins derives keys and verifies signatures */
-    public Authenticator(SaslSettings settings, Supplier<MetadataImage> image, Clock clock, Executor logins) {
+    public Authenticator(
+            PeerAuthenticator peers,
+            SaslSettings settings,
+            Supplier<MetadataImage> image,
+            Clock clock,
+            Executor logins) {
+        this.peers = peers;
         this.settings = settings;
         this.image = image;
         this.clock = clock;
@@ -46,6 +54,11 @@ public final class Authenticator {
 
     public SaslSettings settings() {
         return settings;
+    }
+
+    /** The authenticator of the peer listener, whose logins need no SASL mechanism. */
+    public PeerAuthenticator peers() {
+        return peers;
     }
 
     public Clock clock() {

@@ -1,0 +1,106 @@
+package io.rowlock.broker.security.peer;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.security.peer.PeerChallenge.Side;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.PeerUnreachableException;
+import io.rowlock.ports.Clock;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.SaslAuthenticateRequest;
+import io.rowlock.protocol.message.SaslAuthenticateResponse;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Runs a {@link PeerChallenge} on each new connection to a peer, before the caller receives it. Thread-safe.
+ *
+ * <p>While the security feature is off, it still authenticates to every node that has declared support. When the feature turns on,
+ * all connections are therefore already authenticated, and it does not matter which node sees the new level first. The choice
+ * never depends on what the other side sends.
+ */
+public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authenticator, Clock clock)
+        implements PeerNetwork {
+
+    private static final short API_VERSION = 2;
+
+    @Override
+    public CompletionStage<PeerConnection> connect(String host, int port, Duration limit) {
+        MetadataImage image = authenticator.image();
+        List<NodeInfo> targets = image.nodes().stream()
+                .filter(node -> listensAt(node, host, port))
+                .toList();
+        if (!authenticator.isRequired()
+                && targets.stream()
+                        .anyMatch(node ->
+                                !NodeFeatures.of(node, image).supported().isEnabled(Feature.SECURITY))) {
+            return network.connect(host, port, limit);
+        }
+        long deadline = clock.monotonicNanos() + limit.toNanos();
+        return network.connect(host, port, limit)
+                .thenCompose(connection -> authenticate(connection, targets, deadline)
+                        .exceptionallyCompose(failure -> {
+                            connection.close();
+                            return CompletableFuture.failedFuture(onFailure(host, port, failure));
+                        }));
+    }
+
+    private static boolean listensAt(NodeInfo node, String host, int port) {
+        Endpoint peer = node.endpoints().get("peer");
+        return peer != null && peer.port() == port && peer.host().equals(host);
+    }
+
+    private CompletionStage<PeerConnection> authenticate(
+            PeerConnection connection, List<NodeInfo> targets, long deadline) {
+        byte[] hello = authenticator.hello();
+        return send(connection, hello, deadline).thenCompose(serverHello -> {
+            int server = PeerChallenge.nodeId(serverHello);
+            // Otherwise this address could relay the challenge to any other node.
+            if (targets.stream().noneMatch(node -> node.id() == server)) {
+                throw new PeerAuthenticationException(
+                        "node " + server + " responded, but is not registered at that address");
+            }
+            PeerChallenge challenge = new PeerChallenge(authenticator.secret(), hello, serverHello);
+            return send(connection, challenge.proof(Side.CLIENT), deadline).thenApply(proof -> {
+                challenge.verify(Side.SERVER, proof);
+                return connection;
+            });
+        });
+    }
+
+    private CompletionStage<byte[]> send(PeerConnection connection, byte[] token, long deadline) {
+        Duration remaining = Duration.ofNanos(Math.max(0, deadline - clock.monotonicNanos()));
+        return connection
+                .send(
+                        ApiKey.SASL_AUTHENTICATE,
+                        API_VERSION,
+                        new SaslAuthenticateRequest().setAuthBytes(token),
+                        remaining)
+                .thenApply(message -> {
+                    SaslAuthenticateResponse response = (SaslAuthenticateResponse) message;
+                    if (response.errorCode() != 0) {
+                        throw new PeerAuthenticationException(
+                                "the peer rejected this node; check that both use the same database");
+                    }
+                    return response.authBytes();
+                });
+    }
+
+    private PeerUnreachableException onFailure(String host, int port, Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        String message = "authentication with " + host + ":" + port + " failed: " + cause.getMessage();
+        if (cause instanceof PeerAuthenticationException) {
+            authenticator.recordFailure(InetSocketAddress.createUnresolved(host, port), -1, message);
+        }
+        return new PeerUnreachableException(message, false, cause);
+    }
+}

@@ -1,0 +1,61 @@
+package io.rowlock.broker.security.peer;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.security.AuditLog;
+import io.rowlock.ports.Clock;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A node's identity towards its peers. It reads only the metadata image, so it works while PostgreSQL is down. Thread-safe. */
+public final class PeerAuthenticator {
+
+    private static final String LISTENER = "peer";
+    private static final String MECHANISM = "CLUSTER-SECRET";
+
+    private final int nodeId;
+    private final Supplier<MetadataImage> image;
+    private final AuditLog audit;
+    /** Created on first use, so that a broker without peers does not pay for it at startup. */
+    private @Nullable SecureRandom random;
+
+    public PeerAuthenticator(int nodeId, Supplier<MetadataImage> image, Clock clock) {
+        this.nodeId = nodeId;
+        this.image = image;
+        this.audit = new AuditLog(clock);
+    }
+
+    /** Whether every connection between nodes must be authenticated. True before the first image. */
+    public boolean isRequired() {
+        MetadataImage now = image.get();
+        return now.version() == 0 || FeatureLevels.finalizedIn(now).isEnabled(Feature.SECURITY);
+    }
+
+    /** @param claimedNodeId negative if the other side named none */
+    public void recordFailure(@Nullable InetSocketAddress other, int claimedNodeId, String reason) {
+        audit.loginFailed(LISTENER, other, MECHANISM, claimedNodeId < 0 ? null : "node-" + claimedNodeId, reason);
+    }
+
+    MetadataImage image() {
+        return image.get();
+    }
+
+    synchronized byte[] hello() {
+        if (random == null) {
+            random = new SecureRandom();
+        }
+        return PeerChallenge.hello(nodeId, random);
+    }
+
+    ClusterSecret secret() {
+        return image.get()
+                .entries()
+                .get(ClusterSecret.STORED)
+                .orElseThrow(() ->
+                        new PeerAuthenticationException("the metadata of node " + nodeId + " has no cluster secret"));
+    }
+}
