@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.systemtest.process.TestServers;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -74,14 +75,11 @@ class DataDirectoryTest {
     }
 
     private static CommandResult check(String... options) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-jar",
-                ProjectLayout.nodeJar().toString(),
-                "check",
-                server.dataDirectory().toString()));
+        List<String> command =
+                new ArrayList<>(List.of("check", server.dataDirectory().toString()));
         command.addAll(List.of(options));
-        return CommandResult.of(command, "");
+        return RowlockProcess.in(TestServers.freshHome("check"), List.of(), Map.of())
+                .run(command.toArray(String[]::new));
     }
 
     @Test

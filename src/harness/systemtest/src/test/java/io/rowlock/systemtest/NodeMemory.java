@@ -1,5 +1,8 @@
 package io.rowlock.systemtest;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +22,8 @@ import java.util.stream.Stream;
 record NodeMemory(long heapKib, long residentKib) {
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
-    static NodeMemory of(ServerProcess server) {
+    static NodeMemory of(RowlockProcess server) {
+        assumeFalse(server.isNative(), "jcmd cannot measure the heap of a native executable");
         String said = jcmd(server, "GC.class_histogram");
         Matcher live = LIVE_BYTES.matcher(said);
         if (!live.find()) {

@@ -88,6 +88,12 @@ class NodeProcessIT {
     }
 
     @Test
+    void readsSettingsFromAFileInConfigLocations() throws Exception {
+        Path file = Files.writeString(directory.resolve("extra.properties"), "rowlock.node-idd=7\n");
+        assertRefused(ExitCode.CONFIGURATION, "Unknown setting rowlock.node-idd", "quarkus.config.locations=" + file);
+    }
+
+    @Test
     void aNodeLivesIsKilledAndComesBack() throws Exception {
         String cluster;
         try (NodeProcess first = start()) {

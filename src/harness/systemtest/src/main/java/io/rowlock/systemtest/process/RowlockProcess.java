@@ -17,6 +17,8 @@ import java.util.concurrent.TimeoutException;
 
 /** A Rowlock node, started from the packaged application exactly as the README tells a user to. */
 public final class RowlockProcess extends ServerProcess {
+    private static final System.Logger LOG = System.getLogger(RowlockProcess.class.getName());
+
     private final List<String> jvmOptions;
     private final Map<String, String> settings;
     private Path jar = ProjectLayout.nodeJar();
@@ -70,16 +72,44 @@ public final class RowlockProcess extends ServerProcess {
 
     @Override
     protected List<String> command() {
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(nativeCommand().orElse(List.of()));
+        if (!command.isEmpty()) {
+            command.addAll(properties());
+            return command;
+        }
+        if (jar.equals(ProjectLayout.nodeJar()) && NativeExecutable.configured().isPresent()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} runs from the jar, because it needs a JVM for {1}",
+                    home(),
+                    jvmOptions);
+        }
         command.add(java());
         command.addAll(jvmOptions);
         if (!jar.equals(ProjectLayout.nodeJar())) {
             command.removeIf(ClassArchives::isArchiveOption);
         }
-        settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
+        command.addAll(properties());
         command.add("-jar");
         command.add(jar.toString());
         return command;
+    }
+
+    private Optional<List<String>> nativeCommand() {
+        return NativeExecutable.configured()
+                .filter(any -> jar.equals(ProjectLayout.nodeJar()))
+                .flatMap(executable -> executable.command(jvmOptions));
+    }
+
+    private List<String> properties() {
+        return settings.entrySet().stream()
+                .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue())
+                .toList();
+    }
+
+    /** Returns true if the node runs from a native executable, so that the JDK's tools cannot attach to it. */
+    public boolean isNative() {
+        return nativeCommand().isPresent();
     }
 
     /** Runs a command such as {@code rebuild} to its end, with this node's settings. */

@@ -1,0 +1,30 @@
+package io.rowlock.systemtest.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NativeExecutableTest {
+    private final NativeExecutable executable = NativeExecutable.at("src/harness/systemtest/native-stand-in");
+
+    @Test
+    void passesMemoryLimitsAndPropertiesAndDropsHotSpotsTuning() {
+        assertThat(executable.command(List.of(
+                        "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:SharedArchiveFile=a", "-Da=b")))
+                .contains(List.of(executable.path().toString(), "-Xmx256m", "-Da=b"));
+    }
+
+    @Test
+    void cannotRunWithAnAgent() {
+        assertThat(executable.command(List.of("-Xmx256m", "-javaagent:agent.jar")))
+                .isEmpty();
+    }
+
+    @Test
+    void rejectsAMissingFileInsteadOfTestingTheJar() {
+        assertThatThrownBy(() -> NativeExecutable.at("missing-runner"))
+                .hasMessageContaining("missing-runner, which is not an executable file");
+    }
+}
