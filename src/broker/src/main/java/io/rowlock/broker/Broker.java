@@ -32,6 +32,7 @@ import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
+import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
@@ -139,6 +140,7 @@ public final class Broker {
     private final long fetchSessionBytesMax;
     private final ConnectionMetrics metrics;
     private final NodeDescription description;
+    private final QuotaManager quotas;
     private final Authenticator authenticator;
     private final Authorizer authorizer;
     private volatile @Nullable ElectionTasks electionTasks;
@@ -190,6 +192,7 @@ public final class Broker {
         this.metrics = new ConnectionMetrics(ports.clock());
         this.threads = threads.withReaders(metrics.timed(threads.readers()));
         this.metadata = metadata;
+        this.quotas = new QuotaManager(metadata::image, ports.clock());
         this.fetchSessionBytesMax = fetchNotesBytesMax;
         BrokerSettings settings = config.settings();
         this.authorizer = new Authorizer(
@@ -408,6 +411,7 @@ public final class Broker {
                         ListenerKind.CLIENT,
                         address.security(),
                         authenticator,
+                        quotas,
                         settings,
                         connections,
                         apis(),
@@ -428,6 +432,7 @@ public final class Broker {
                         ListenerKind.PEER,
                         address.security(),
                         authenticator,
+                        null,
                         settings,
                         peerConnections,
                         apis(),
@@ -448,6 +453,8 @@ public final class Broker {
         metrics.read(sink, connections.budget());
         partitionServices.read(sink);
         groups.read(sink);
+        quotas.readThrottles(
+                (key, count) -> sink.value(BrokerMetrics.QUOTA_THROTTLES, count.longValue(), key.keyName()));
         authenticator.read(sink);
         authorizer.readDenials(
                 (api, count) -> sink.value(BrokerMetrics.AUTHORIZATION_DENIALS, count.longValue(), api.apiName()));

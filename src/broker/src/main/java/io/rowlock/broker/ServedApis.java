@@ -50,6 +50,7 @@ import io.rowlock.broker.api.offsets.ListOffsetsHandler;
 import io.rowlock.broker.api.produce.BatchValidationPool;
 import io.rowlock.broker.api.produce.ProduceHandler;
 import io.rowlock.broker.api.produce.ReplicationCheck;
+import io.rowlock.broker.api.quota.QuotaApis;
 import io.rowlock.broker.api.replicas.AlterPartitionReassignmentsHandler;
 import io.rowlock.broker.api.replicas.AlterReplicaLogDirsHandler;
 import io.rowlock.broker.api.replicas.DescribeLogDirsHandler;
@@ -147,6 +148,7 @@ final class ServedApis {
         serveReplicas();
         serveFollowers();
         SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
+        QuotaApis.register(apis, image, stores.metadata(), new MetadataUpdates(this::applied));
         return apis.build(clusterId, config.nodeId(), image, authorizer);
     }
 

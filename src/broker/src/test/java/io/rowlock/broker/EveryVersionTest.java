@@ -124,7 +124,7 @@ class EveryVersionTest {
 
     /** With what sibling classes ask. */
     private static final Set<ApiKey> ADVERTISED = Stream.of(
-                    SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS, AclApisTest.SERVED)
+                    SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS, AclApisTest.SERVED, QuotaTest.SERVED)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 

@@ -23,6 +23,9 @@ public interface ApiMessage {
      */
     void write(MessageWriter out, short version);
 
+    /** Sets a response's {@code throttle_time_ms}, if {@code version} has that field. */
+    default void applyThrottleTime(int millis, short version) {}
+
     /** Tagged fields that this schema does not know, kept so that they can be passed on; mutable, never null. */
     List<RawTaggedField> unknownTaggedFields();
 }

@@ -25,6 +25,11 @@ public interface RequestContext extends Executor {
         return Principal.ANONYMOUS;
     }
 
+    /** Charges created or deleted partitions to the client's quota. False means that the change must be rejected. Any thread. */
+    default boolean admitMutations(int partitions) {
+        return true;
+    }
+
     /** The current rights of the principal. It is the same instance until they may have changed. Event loop only. */
     Access access();
 

@@ -11,7 +11,7 @@ final class UnsupportedConfigs {
     private static final String NO_SECURITY = "there is no authentication or encryption in this version";
     private static final String NO_TRANSACTIONS = "there are no transactions in this version";
     private static final String NO_GROUPS = "this version supports only classic groups";
-    private static final String NO_QUOTAS = "there are no quotas in this version";
+    private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
     private static final String NO_CONTROLLER =
             "there is no controller quorum and no ZooKeeper; metadata is stored in PostgreSQL";
     private static final String OWN_METRICS = "metrics are served on /q/metrics";
@@ -79,10 +79,16 @@ final class UnsupportedConfigs {
                 "errors.deadletterqueue.");
         each(reasons, OFFSETS_IN_SQL, "group.coordinator.", "offsets.topic.", "offsets.load.", "offsets.commit.");
         each(reasons, NO_TIERS, "remote.", "rlmm.", "rsm.", "follower.fetch.last.tiered.offset.enable");
-        each(reasons, NO_QUOTAS, "quota.", "client.quota.", "replication.quota.", "alter.log.dirs.replication.");
         each(
                 reasons,
-                NO_QUOTAS,
+                FIXED_QUOTA_WINDOWS,
+                "quota.",
+                "client.quota.",
+                "replication.quota.",
+                "alter.log.dirs.replication.");
+        each(
+                reasons,
+                "use the quota connection_creation_rate, or max.connections",
                 "max.connection.creation.rate",
                 "max.connections.per.ip",
                 "max.connections.per.ip.overrides");

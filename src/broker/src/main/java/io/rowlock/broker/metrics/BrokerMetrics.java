@@ -31,6 +31,8 @@ public final class BrokerMetrics {
                     + " (queue), append (owner), local sync if the durability requires one (disk), and"
                     + " replication (replicas). Samples 1 in 16 requests",
             "phase");
+    public static final Metric QUOTA_THROTTLES = Metric.counter(
+            "rowlock_quota_throttles_total", "Requests and connections that found their quota used up", "quota");
     public static final Metric AUTHORIZATION_DENIALS = Metric.counter(
             "rowlock_authorization_denials_total",
             "Operations on resources that ACLs denied. One request can have several",
@@ -137,6 +139,7 @@ public final class BrokerMetrics {
                 REQUEST_WAITS,
                 PRODUCE_TIMES,
                 AUTHORIZATION_DENIALS,
+                QUOTA_THROTTLES,
                 COLD_READS,
                 CONNECTIONS,
                 LOGINS,

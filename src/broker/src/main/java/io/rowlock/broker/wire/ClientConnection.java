@@ -12,6 +12,7 @@ import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.acl.Access;
 import io.rowlock.broker.security.acl.ConnectionAuthorizer;
+import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.server.Exchange;
@@ -60,6 +61,9 @@ final class ClientConnection implements RequestHandler {
     /** Null on a client listener. */
     private final @Nullable PeerSession peer;
 
+    /** Null for peers, which have no quotas. */
+    private final @Nullable ConnectionThrottle throttle;
+
     private final ConnectionAuthorizer authorizer;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
     private final List<Runnable> closeActions = new ArrayList<>();
@@ -72,6 +76,7 @@ final class ClientConnection implements RequestHandler {
             ListenerKind kind,
             ListenerSecurity security,
             @Nullable Authenticator authenticator,
+            @Nullable QuotaManager quotas,
             ApiTable apis,
             RequestMetrics metrics,
             BoundedLog log) {
@@ -88,6 +93,7 @@ final class ClientConnection implements RequestHandler {
                         Objects.requireNonNull(authenticator).peers(),
                         authenticator.settings().timeout())
                 : null;
+        this.throttle = quotas == null ? null : new ConnectionThrottle(connection, quotas);
         this.sasl = security.protocol().usesSasl()
                 ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
                 : null;
@@ -99,6 +105,7 @@ final class ClientConnection implements RequestHandler {
         if ((sasl != null && sasl.takeRawToken(exchange)) || (peer != null && peer.take(exchange))) {
             return;
         }
+        int frameBytes = exchange.frame().readableBytes();
         ClientRequest request;
         ApiMessage body;
         try {
@@ -126,7 +133,7 @@ final class ClientConnection implements RequestHandler {
             return;
         }
         if (sasl == null || !sasl.take(exchange, request, body)) {
-            request.handle(body);
+            request.handle(body, frameBytes);
         }
     }
 
@@ -173,6 +180,9 @@ final class ClientConnection implements RequestHandler {
     @Override
     public void closed() {
         closed = true;
+        if (throttle != null) {
+            throttle.closed();
+        }
         if (sasl != null) {
             sasl.closed();
         }
@@ -195,6 +205,11 @@ final class ClientConnection implements RequestHandler {
     /** ACLs do not apply to peers, which authenticate as nodes. */
     Access access(Principal identity, ApiKey api) {
         return kind == ListenerKind.PEER ? Access.UNRESTRICTED : authorizer.access(identity, api);
+    }
+
+    @Nullable
+    ConnectionThrottle throttle() {
+        return throttle;
     }
 
     Principal principal() {

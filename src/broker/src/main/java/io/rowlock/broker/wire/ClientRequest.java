@@ -5,6 +5,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.net.Response;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.ports.Scheduler;
@@ -13,7 +14,9 @@ import io.rowlock.protocol.Headers;
 import io.rowlock.protocol.MessageWriter;
 import io.rowlock.protocol.message.RequestHeader;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
     private final ServedApi api;
     private final RequestHeader header;
     private final Principal principal;
+    private final @Nullable RequestMeter meter;
     private final short responseVersion;
     private final RequestMetrics.Api metrics;
     private final long receivedAtNanos;
@@ -45,15 +49,43 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
         this.api = api;
         this.header = header;
         this.principal = connection.principal();
+        ConnectionThrottle throttle = connection.throttle();
+        this.meter = throttle == null ? null : throttle.meter(api.key(), principal, header.clientId());
         this.responseVersion = responseVersion;
         this.metrics = metrics;
         this.receivedAtNanos = metrics.onRequest(header.correlationId());
     }
 
     /** Passes the decoded request to its handler. */
-    void handle(ApiMessage body) {
+    void handle(ApiMessage body, int frameBytes) {
         noResponse = !api.handler().expectsResponse(body);
+        if (meter != null) {
+            meter.onRequest(body, frameBytes);
+        }
         api.handler().handle(this, body, this);
+        if (meter != null) {
+            meter.onWorkDone();
+            throttle(meter);
+        }
+    }
+
+    /** Mutes the connection for the client's throttle time, and returns that time. */
+    private Duration throttle(RequestMeter charged) {
+        Duration time = charged.throttleTime();
+        Objects.requireNonNull(connection.throttle()).mute(time);
+        return time;
+    }
+
+    /** Clients understand {@code THROTTLING_QUOTA_EXCEEDED} from these versions on (KIP-599). */
+    @Override
+    public boolean admitMutations(int partitions) {
+        boolean strict = switch (api.key()) {
+            case CREATE_TOPICS -> apiVersion() >= 6;
+            case CREATE_PARTITIONS -> apiVersion() >= 3;
+            case DELETE_TOPICS -> apiVersion() >= 5;
+            default -> false;
+        };
+        return meter == null || meter.admitMutations(partitions, strict);
     }
 
     /** Receives the response. Any thread. */
@@ -78,6 +110,10 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
         ApiMessage body = response;
         if (body == null) {
             throw new IllegalStateException("there is no response to " + api.key());
+        }
+        if (meter != null) {
+            meter.onResponse(body);
+            body.applyThrottleTime((int) throttle(meter).toMillis(), responseVersion);
         }
         MessageWriter out = new MessageWriter(allocator);
         try {

@@ -4,6 +4,7 @@ import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.server.TcpServer;
@@ -19,6 +20,7 @@ public final class KafkaListener {
     /**
      * @param name as in the configuration, such as {@code client}
      * @param authenticator required if the listener uses SASL, or is for peers
+     * @param quotas null if none apply
      * @param apis the served APIs, of which this listener uses those for {@code kind}
      * @param metrics shared by all listeners of the node
      */
@@ -28,14 +30,15 @@ public final class KafkaListener {
             ListenerKind kind,
             ListenerSecurity security,
             @Nullable Authenticator authenticator,
+            @Nullable QuotaManager quotas,
             TcpServer.Settings settings,
             ConnectionResources shared,
             ApiTable apis,
             RequestMetrics metrics,
             AuditLog audit) {
         this.server = new TcpServer(vertx, settings, shared, security.tls(), connection -> {
-            ClientConnection client =
-                    new ClientConnection(connection, name, kind, security, authenticator, apis, metrics, shared.log());
+            ClientConnection client = new ClientConnection(
+                    connection, name, kind, security, authenticator, quotas, apis, metrics, shared.log());
             return security.tls() == null ? client : new TlsAuthentication(connection, client, kind, audit);
         });
     }

@@ -54,6 +54,7 @@ class RequestMetricsTest {
                 ListenerKind.CLIENT,
                 ListenerSecurity.PLAINTEXT,
                 null,
+                null,
                 new TcpServer.Settings("127.0.0.1", 0, 1, 100, 128),
                 new ConnectionResources(
                         ConnectionLimits.defaults(), new MemoryBudget(1 << 22), PooledByteBufAllocator.DEFAULT, log),

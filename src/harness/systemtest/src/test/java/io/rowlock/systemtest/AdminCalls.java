@@ -45,6 +45,10 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 
 /**
  * One call of every method of the admin client that is served, and what it answers: each is a method of the same name here. What stands behind one is tested
@@ -304,6 +308,23 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         assertThat(Clients.get(admin.describeCluster().nodes()))
                 .singleElement()
                 .satisfies(node -> assertThat(node.host() + ":" + node.port()).isEqualTo(server.bootstrap()));
+    }
+
+    void alterClientQuotas() {
+        ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "limited"));
+        Clients.get(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                        client, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0)))))
+                .all());
+        Wait.until(
+                "the quota is listed",
+                () -> Clients.get(admin.describeClientQuotas(ClientQuotaFilter.all())
+                                .entities())
+                        .containsKey(client));
+    }
+
+    void describeClientQuotas() {
+        var unknown = ClientQuotaFilter.contains(List.of(ClientQuotaFilterComponent.ofEntity("user", "unknown")));
+        assertThat(Clients.get(admin.describeClientQuotas(unknown).entities())).isEmpty();
     }
 
     void describeFeatures() {

@@ -19,9 +19,6 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -33,7 +30,6 @@ final class AdminRefusals {
         Collection<? extends KafkaFuture<?>> on(Admin admin, TopicPartition at);
     }
 
-    private static final ClientQuotaEntity CLIENT = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "any"));
     private static final AclBinding ACL = new AclBinding(
             new ResourcePattern(ResourceType.TOPIC, "any", PatternType.LITERAL),
             new AccessControlEntry("User:any", "*", AclOperation.READ, AclPermissionType.ALLOW));
@@ -93,16 +89,6 @@ final class AdminRefusals {
             "renewDelegationToken",
             (admin, at) -> List.of(admin.renewDelegationToken(new byte[9]).expiryTimestamp()));
 
-    private static final Map<String, Call> QUOTAS = Map.of(
-            "alterClientQuotas",
-            (admin, at) -> admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
-                            CLIENT, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0)))))
-                    .values()
-                    .values(),
-            "describeClientQuotas",
-            (admin, at) ->
-                    List.of(admin.describeClientQuotas(ClientQuotaFilter.all()).entities()));
-
     /** There is no quorum of controllers. */
     private static final Map<String, Call> CONTROLLERS = Map.of(
             "addRaftVoter",
@@ -119,7 +105,7 @@ final class AdminRefusals {
     private AdminRefusals() {}
 
     static Optional<Call> of(String method) {
-        return List.of(TRANSACTIONS, NEWER_GROUPS, SECURITY, QUOTAS, CONTROLLERS).stream()
+        return List.of(TRANSACTIONS, NEWER_GROUPS, SECURITY, CONTROLLERS).stream()
                 .filter(calls -> calls.containsKey(method))
                 .map(calls -> calls.get(method))
                 .findFirst();

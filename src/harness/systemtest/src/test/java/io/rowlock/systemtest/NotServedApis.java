@@ -57,7 +57,6 @@ final class NotServedApis {
                             ApiKeys.DESCRIBE_DELEGATION_TOKEN,
                             ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                             ApiKeys.ALTER_USER_SCRAM_CREDENTIALS)),
-            entry("quotas are not supported", List.of(ApiKeys.DESCRIBE_CLIENT_QUOTAS, ApiKeys.ALTER_CLIENT_QUOTAS)),
             entry(
                     "there is no controller quorum: metadata is stored in PostgreSQL",
                     List.of(

@@ -36,6 +36,9 @@ final class MessageClass {
         addConstants(type);
         addStruct(type, message.root(), messageClass);
         addApiMessageMethods(type);
+        message.root().fields().stream()
+                .filter(field -> field.name().equals("throttleTimeMs"))
+                .forEach(field -> type.addMethod(applyThrottleTime(field)));
         for (StructSchema struct : message.structs().values()) {
             ClassName name = messageClass.nestedClass(struct.name());
             TypeSpec.Builder nested =
@@ -99,6 +102,18 @@ final class MessageClass {
                         message.name())
                 .endControlFlow()
                 .build());
+    }
+
+    private static MethodSpec applyThrottleTime(FieldSchema field) {
+        return MethodSpec.methodBuilder("applyThrottleTime")
+                .addAnnotation(Override.class)
+                .addModifiers(Modifier.PUBLIC)
+                .addParameter(TypeName.INT, "millis")
+                .addParameter(TypeName.SHORT, "version")
+                .beginControlFlow("if (version >= $L)", field.versions().lowest())
+                .addStatement("this.$L = millis", field.name())
+                .endControlFlow()
+                .build();
     }
 
     private static MethodSpec shortGetter(String name, String value) {

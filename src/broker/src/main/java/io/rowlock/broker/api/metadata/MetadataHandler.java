@@ -93,7 +93,14 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
             }
         }
         Consumer<String> audit = ChangeAudit.of(context, ApiKey.METADATA);
-        errors.putAll(autoCreation.request(permitted, now, name -> audit.accept("create topic " + name)));
+        if (!permitted.isEmpty()) {
+            // Throttles a client whose earlier creations have used up its quota.
+            context.admitMutations(0);
+        }
+        errors.putAll(autoCreation.request(permitted, now, name -> {
+            context.admitMutations(autoCreation.partitionsPerTopic());
+            audit.accept("create topic " + name);
+        }));
         return errors;
     }
 

@@ -48,6 +48,10 @@ public final class AutoTopicCreation {
         return settings.autoCreateTopicsEnable();
     }
 
+    public int partitionsPerTopic() {
+        return settings.numPartitions();
+    }
+
     /**
      * Starts to create topics that {@code image} does not have.
      *

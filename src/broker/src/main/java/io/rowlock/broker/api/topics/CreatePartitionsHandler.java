@@ -39,6 +39,13 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
         Map<CreatePartitionsTopic, PartitionsDecision> decisions = adder.decide(requestedTopics.values().stream()
                 .filter(requested -> !duplicates.contains(requested.name()))
                 .toList());
+        if (!request.validateOnly()) {
+            decisions.replaceAll((requested, decision) -> decision instanceof PartitionsDecision.Add add
+                            && !context.admitMutations(
+                                    add.partitions().replicas().size())
+                    ? Reject.QUOTA_EXCEEDED
+                    : decision);
+        }
         Map<String, Reject> rejections = new HashMap<>();
         duplicates.forEach(
                 name -> rejections.put(name, new Reject(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));

@@ -96,6 +96,12 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             Map<String, TopicDecision> decisions,
             Duration limit,
             Consumer<CreateTopicsResponse> reply) {
+        if (!request.validateOnly()) {
+            decisions.replaceAll((name, decision) ->
+                    decision instanceof Create create && !context.admitMutations(create.partitions())
+                            ? Reject.QUOTA_EXCEEDED
+                            : decision);
+        }
         CreateTopicsResponseBuilder builder = new CreateTopicsResponseBuilder(settings.get(), decisions);
         List<NewTopic> wanted = builder.topicsToCreate();
         if (request.validateOnly() || wanted.isEmpty()) {

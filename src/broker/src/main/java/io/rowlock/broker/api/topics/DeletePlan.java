@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +117,18 @@ final class DeletePlan {
 
     private void reject(@Nullable String name, UUID id, ErrorCode error, String message) {
         rejected.add(result(name, id, error, message));
+    }
+
+    /** Rejects the targets whose partitions the client's mutation quota does not admit. */
+    void applyQuota(MetadataImage image, IntPredicate admit) {
+        for (Target target : targets()) {
+            TopicInfo topic = image.topic(target.id());
+            if (topic != null && !admit.test(topic.partitions().size())) {
+                targets.remove(target.id());
+                rejected.add(result(
+                        target.name(), target.id(), Reject.QUOTA_EXCEEDED.error(), Reject.QUOTA_EXCEEDED.message()));
+            }
+        }
     }
 
     List<Target> targets() {

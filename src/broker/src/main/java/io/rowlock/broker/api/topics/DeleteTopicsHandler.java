@@ -39,7 +39,8 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                 : request.topicNames().stream()
                         .map(name -> new DeleteTopicState().setName(name))
                         .toList();
-        DeletePlan plan = DeletePlan.of(requested, image.get(), deleter::earlierDeletion);
+        MetadataImage known = image.get();
+        DeletePlan plan = DeletePlan.of(requested, known, deleter::earlierDeletion);
         if (!settings.deleteTopicEnable()) {
             ErrorCode error = context.apiVersion() >= DELETION_DISABLED_VERSION
                     ? ErrorCode.TOPIC_DELETION_DISABLED
@@ -47,6 +48,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             reply.accept(DeletePlan.rejectAll(requested, new Reject(error, "Topic deletion is disabled.")));
             return;
         }
+        plan.applyQuota(known, context::admitMutations);
         List<DeletePlan.Target> targets = plan.targets();
         CompletionStage<List<TopicDeleter.Outcome>> deleted = targets.isEmpty()
                 ? CompletableFuture.completedFuture(List.of())

@@ -20,5 +20,9 @@ sealed interface TopicDecision {
     }
 
     /** A rejection. The message is for the client, and is null if the error code is enough. */
-    record Reject(ErrorCode error, @Nullable String message) implements TopicDecision, PartitionsDecision {}
+    record Reject(ErrorCode error, @Nullable String message) implements TopicDecision, PartitionsDecision {
+
+        static final Reject QUOTA_EXCEEDED = new Reject(
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED, "The partition mutation quota is used up. Try again later.");
+    }
 }
