@@ -36,6 +36,12 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-log</artifactId>
     </dependency>
+    <!-- Only OAUTHBEARER needs it. The node includes it; the embedded broker does not. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

@@ -19,6 +19,12 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-broker</artifactId>
     </dependency>
+    <!-- For OAUTHBEARER; optional in the broker. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Found by its service file. -->
     <dependency>
       <groupId>io.rowlock</groupId>

@@ -207,7 +207,8 @@ public final class Broker {
                 settings.sasl(),
                 metadata::image,
                 ports.clock(),
-                threads.logins());
+                threads.logins(),
+                threads.jwksFetches());
         this.description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
         this.groups = new GroupCoordinator(
@@ -396,6 +397,7 @@ public final class Broker {
 
     /** A listener for clients, not started yet. */
     public KafkaListener listener(Vertx vertx, RunningBroker.Address address) {
+        authenticator.enable(address.security().saslMechanisms());
         description.addClientListener(address.name(), address.host(), address.port());
         TcpServer.Settings settings = new TcpServer.Settings(
                 address.host(),

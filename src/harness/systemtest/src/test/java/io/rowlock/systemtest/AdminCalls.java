@@ -27,7 +27,11 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.ReplicaInfo;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.ElectionType;
@@ -122,6 +126,23 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
                                 .get(first()))
                         .lowWatermark())
                 .isEqualTo(7);
+    }
+
+    void alterUserScramCredentials() {
+        describeUserScramCredentials();
+        Clients.done(admin.alterUserScramCredentials(
+                        List.of(new UserScramCredentialDeletion(topic, ScramMechanism.SCRAM_SHA_256)))
+                .all());
+        assertThat(Clients.get(admin.describeUserScramCredentials().users())).doesNotContain(topic);
+    }
+
+    void describeUserScramCredentials() {
+        ScramCredentialInfo info = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        Clients.done(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(topic, info, "any")))
+                .all());
+        assertThat(Clients.get(admin.describeUserScramCredentials().description(topic))
+                        .credentialInfos())
+                .containsExactly(info);
     }
 
     void describeProducers() {

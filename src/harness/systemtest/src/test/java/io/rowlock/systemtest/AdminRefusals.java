@@ -9,8 +9,6 @@ import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
-import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -67,11 +65,6 @@ final class AdminRefusals {
                     .partitionsToOffsetInfo("any")));
 
     private static final Map<String, Call> SECURITY = Map.of(
-            "alterUserScramCredentials",
-            (admin, at) -> admin.alterUserScramCredentials(
-                            List.of(new UserScramCredentialDeletion("any", ScramMechanism.SCRAM_SHA_256)))
-                    .values()
-                    .values(),
             "createAcls",
             (admin, at) -> admin.createAcls(List.of(ACL)).values().values(),
             "createDelegationToken",
@@ -82,8 +75,6 @@ final class AdminRefusals {
             (admin, at) -> List.of(admin.describeAcls(AclBindingFilter.ANY).values()),
             "describeDelegationToken",
             (admin, at) -> List.of(admin.describeDelegationToken().delegationTokens()),
-            "describeUserScramCredentials",
-            (admin, at) -> List.of(admin.describeUserScramCredentials().all()),
             "expireDelegationToken",
             (admin, at) -> List.of(admin.expireDelegationToken(new byte[9]).expiryTimestamp()),
             "renewDelegationToken",

@@ -46,17 +46,13 @@ final class NotServedApis {
             entry(
                     "authentication and authorization are not supported",
                     List.of(
-                            ApiKeys.SASL_HANDSHAKE,
-                            ApiKeys.SASL_AUTHENTICATE,
                             ApiKeys.DESCRIBE_ACLS,
                             ApiKeys.CREATE_ACLS,
                             ApiKeys.DELETE_ACLS,
                             ApiKeys.CREATE_DELEGATION_TOKEN,
                             ApiKeys.RENEW_DELEGATION_TOKEN,
                             ApiKeys.EXPIRE_DELEGATION_TOKEN,
-                            ApiKeys.DESCRIBE_DELEGATION_TOKEN,
-                            ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                            ApiKeys.ALTER_USER_SCRAM_CREDENTIALS)),
+                            ApiKeys.DESCRIBE_DELEGATION_TOKEN)),
             entry(
                     "there is no controller quorum: metadata is stored in PostgreSQL",
                     List.of(

@@ -11,6 +11,7 @@ import io.rowlock.ports.Clock;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,28 +29,47 @@ public final class Authenticator {
     private final Supplier<MetadataImage> image;
     private final Clock clock;
     private final LoginPool pool;
+    private final Executor jwksFetches;
     private final AuditLog audit;
     /** By the values of the metric's labels. */
     private final Map<List<String>, LongAdder> outcomes = new ConcurrentHashMap<>();
 
-    /** @param logins derives keys and verifies signatures */
+    private volatile @Nullable JwtValidator tokens;
+
+    /**
+     * @param logins derives keys and verifies signatures
+     * @param jwksFetches waits for the identity provider
+     */
     public Authenticator(
-            PeerAuthenticator peers,
-            SaslSettings settings,
-            Supplier<MetadataImage> image,
-            Clock clock,
-            Executor logins) {
+            PeerAuthenticator peers, SaslSettings settings, Supplier<MetadataImage> image, Clock clock, Executor logins, Executor jwksFetches) {
         this.peers = peers;
         this.settings = settings;
         this.image = image;
         this.clock = clock;
         this.pool = new LoginPool(logins);
+        this.jwksFetches = jwksFetches;
         this.audit = new AuditLog(clock);
         for (SaslMechanism mechanism : SaslMechanism.values()) {
             counter(mechanism.mechanismName(), "success");
             counter(mechanism.mechanismName(), "failure");
         }
         counter(NO_MECHANISM, "failure");
+    }
+
+    /**
+     * Prepares a listener's mechanisms before it opens. Only OAUTHBEARER loads jose4j, which is an optional dependency.
+     *
+     * @throws io.rowlock.broker.config.InvalidSettingException if a mechanism lacks a setting
+     */
+    public synchronized void enable(List<SaslMechanism> mechanisms) {
+        if (tokens == null && mechanisms.contains(SaslMechanism.OAUTHBEARER)) {
+            settings.oauth().requireComplete();
+            try {
+                tokens = new JwtValidator(settings.oauth(), clock, pool, jwksFetches);
+            } catch (NoClassDefFoundError e) {
+                throw new IllegalStateException("OAUTHBEARER needs org.bitbucket.b_c:jose4j on the class path", e);
+            }
+        }
     }
 
     public SaslSettings settings() {
@@ -70,7 +90,7 @@ public final class Authenticator {
             case PLAIN -> new PlainLogin(image, pool);
             case SCRAM_SHA_256 -> new ScramLogin(ScramAlgorithm.SHA_256, image);
             case SCRAM_SHA_512 -> new ScramLogin(ScramAlgorithm.SHA_512, image);
-            case OAUTHBEARER -> throw new IllegalStateException("OAUTHBEARER is not configured");
+            case OAUTHBEARER -> new OAuthBearerLogin(Objects.requireNonNull(tokens)::validate);
         };
     }
 

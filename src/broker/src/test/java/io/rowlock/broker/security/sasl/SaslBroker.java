@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
@@ -76,7 +77,8 @@ public final class SaslBroker implements AutoCloseable {
                 store,
                 clock,
                 scheduler,
-                new NodeRegistration(1, directory.id(), null, endpoints, Duration.ofMinutes(10)),
+                new NodeRegistration(1, directory.id(), null, endpoints, Duration.ofMinutes(10))
+                        .with(new NodeSecurity(true, null)),
                 new Unexpected());
         Wait.result(membership.join());
         metadata = new MetadataCache(store, clock, scheduler, Duration.ofMillis(20));

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.DuplicateResourceException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -66,6 +67,15 @@ class ScramUsersTest {
                         "carol", carol -> assertThat(carol.credentialInfos()).containsExactly(info));
         login("SCRAM-SHA-512", "carol", "geheimnüs");
         login("PLAIN", "carol", "geheimnüs");
+        try (Admin carol = Admin.create(broker.clientSettings("PLAIN", "carol", "geheimnüs"))) {
+            var takeover = new UserScramCredentialUpsertion("admin", info, "taken");
+            assertThatThrownBy(() -> carol.alterUserScramCredentials(List.of(takeover))
+                            .all()
+                            .get())
+                    .hasCauseInstanceOf(ClusterAuthorizationException.class);
+            assertThatThrownBy(() -> carol.describeUserScramCredentials().all().get())
+                    .hasCauseInstanceOf(ClusterAuthorizationException.class);
+        }
         assertThatThrownBy(() -> login("SCRAM-SHA-256", "carol", "geheimnüs"))
                 .hasCauseInstanceOf(SaslAuthenticationException.class);
 

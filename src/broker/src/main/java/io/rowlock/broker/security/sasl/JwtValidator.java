@@ -1,0 +1,127 @@
+package io.rowlock.broker.security.sasl;
+
+import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.sasl.LoginStep.Failure;
+import io.rowlock.ports.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jose4j.jwa.AlgorithmConstraints;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.VerificationJwkSelector;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.NumericDate;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.lang.JoseException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates bearer tokens: JWTs signed with a key of the JWKS. The messages of jose4j's exceptions can quote the token, so they are
+ * never passed on. Thread-safe.
+ */
+final class JwtValidator {
+
+    /** Longer lifetimes are cut to this, which timers can represent. */
+    private static final long MAX_LIFETIME_SECONDS = Duration.ofDays(10_000).toSeconds();
+
+    /** Asymmetric only: with HMAC, anyone who can read the JWKS could sign. */
+    private final AlgorithmConstraints algorithms = new AlgorithmConstraints(
+            AlgorithmConstraints.ConstraintType.PERMIT,
+            "RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA".split(" "));
+
+    private final SaslSettings.OAuth settings;
+    private final Clock clock;
+    private final LoginPool pool;
+    private final JwksCache jwks;
+
+    JwtValidator(SaslSettings.OAuth settings, Clock clock, LoginPool pool, Executor fetcher) {
+        this.settings = settings;
+        this.clock = clock;
+        this.pool = pool;
+        this.jwks = new JwksCache(
+                new JwksEndpoint(Objects.requireNonNull(settings.jwksUrl()), clock), settings, clock, fetcher);
+    }
+
+    /** A token whose signature is not verified yet. */
+    private record Unverified(
+            JsonWebSignature jws, @Nullable String keyId) {}
+
+    CompletionStage<LoginStep> validate(String token) {
+        return pool.submit(() -> parse(token))
+                .thenCompose(parsed -> parsed.map(this::verifyWithJwks)
+                        .orElseGet(() -> CompletableFuture.completedFuture(
+                                Failure.of(null, "the token is not a JWT with an RSA, EC or EdDSA signature"))));
+    }
+
+    private Optional<Unverified> parse(String token) {
+        JsonWebSignature jws = new JsonWebSignature();
+        jws.setAlgorithmConstraints(algorithms);
+        try {
+            jws.setCompactSerialization(token);
+            algorithms.checkConstraint(jws.getAlgorithmHeaderValue());
+            return Optional.of(new Unverified(jws, jws.getKeyIdHeaderValue()));
+        } catch (JoseException | RuntimeException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private CompletionStage<LoginStep> verifyWithJwks(Unverified token) {
+        return jwks.keysFor(token.keyId()).thenCompose(keys -> pool.submit(() -> verify(token.jws(), keys)));
+    }
+
+    private LoginStep verify(JsonWebSignature jws, List<JsonWebKey> keys) {
+        try {
+            for (JsonWebKey key : new VerificationJwkSelector().selectList(jws, keys)) {
+                jws.setKey(key.getKey());
+                if (jws.verifySignature()) {
+                    return check(JwtClaims.parse(jws.getPayload()));
+                }
+            }
+            return Failure.of(null, "no key of the JWKS matches the token's signature");
+        } catch (JoseException | InvalidJwtException | MalformedClaimException | RuntimeException e) {
+            return Failure.of(
+                    null, "the token cannot be verified (" + e.getClass().getSimpleName() + ")");
+        }
+    }
+
+    private LoginStep check(JwtClaims claims) throws MalformedClaimException {
+        String subject = claims.getStringClaimValue(settings.subjectClaim());
+        if (subject == null || subject.isBlank() || !ScramChanges.isValidName(subject)) {
+            return Failure.of(null, "the token has no valid " + settings.subjectClaim() + " claim");
+        }
+        if (settings.issuer() != null && !settings.issuer().equals(claims.getIssuer())) {
+            return Failure.of(subject, "the token's issuer is not the expected one");
+        }
+        if (!settings.audiences().isEmpty() && Collections.disjoint(settings.audiences(), claims.getAudience())) {
+            return Failure.of(subject, "the token's audience is not an expected one");
+        }
+        long now = clock.wallMillis();
+        long skew = settings.clockSkew().toMillis();
+        NumericDate notBefore = claims.getNotBefore();
+        if (notBefore != null && millisUntil(notBefore, now) > skew) {
+            return Failure.of(subject, "the token is not valid yet");
+        }
+        NumericDate expiry = claims.getExpirationTime();
+        if (expiry == null) {
+            return Failure.of(subject, "the token has no exp claim");
+        }
+        long remaining = millisUntil(expiry, now);
+        if (remaining + skew <= 0) {
+            return Failure.of(subject, "the token has expired");
+        }
+        return new LoginStep.Success(
+                Principal.user(subject), new byte[0], remaining > 0 ? remaining : remaining + skew);
+    }
+
+    private static long millisUntil(NumericDate date, long nowMillis) {
+        return Math.max(0, Math.min(date.getValue(), nowMillis / 1000 + MAX_LIFETIME_SECONDS)) * 1000 - nowMillis;
+    }
+}
