@@ -10,6 +10,7 @@ import io.rowlock.node.config.NodeSettings;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Engine} that runs the broker in a node. */
@@ -27,7 +28,8 @@ public class BrokerEngine implements Engine {
                         settings.durability(),
                         settings.diskReserveBytes(),
                         settings.broker(),
-                        Runtime.getRuntime().availableProcessors()),
+                        Runtime.getRuntime().availableProcessors(),
+                        Stream.ofNullable(settings.administrator()).toList()),
                 new Broker.Ports(
                         context.environment().clock(),
                         context.scheduler(),

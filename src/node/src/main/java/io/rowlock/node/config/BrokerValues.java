@@ -5,12 +5,15 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.smallrye.config.SmallRyeConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the settings below {@code rowlock.broker.}: converts units, and rejects values with which clients could not work. */
 final class BrokerValues {
@@ -33,8 +36,12 @@ final class BrokerValues {
 
     private BrokerValues() {}
 
-    /** @param alone whether the node runs the embedded PostgreSQL, and so is the only node */
-    static BrokerSettings read(SmallRyeConfig config, boolean alone, Consumer<String> warnings) {
+    /**
+     * @param alone whether the node runs the embedded PostgreSQL, and so is the only node
+     * @param administrator is added to {@code super.users}
+     */
+    static BrokerSettings read(
+            SmallRyeConfig config, boolean alone, @Nullable InitialUser administrator, Consumer<String> warnings) {
         Map<String, String> written = new HashMap<>();
         Map<String, String> values = new HashMap<>();
         for (Setting setting : BrokerConfigs.all()) {
@@ -43,6 +50,12 @@ final class BrokerValues {
                         written.put(setting.name(), value);
                         values.put(setting.name(), withoutUnit(setting.name(), value));
                     });
+        }
+        if (administrator != null) {
+            values.merge(
+                    "super.users",
+                    Principal.user(administrator.name()).toString(),
+                    (others, admin) -> others + ";" + admin);
         }
         try {
             BrokerSettings settings = BrokerSettings.of(values);

@@ -1,6 +1,7 @@
 package io.rowlock.node.config;
 
 import io.quarkus.runtime.configuration.ConfigUtils;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.RealDisk;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
@@ -163,6 +164,7 @@ public final class NodeConfigReader {
         Listeners.checkHttp(
                 text(config, "quarkus.http.host", "0.0.0.0"), text(config, "quarkus.http.port", "8080"), listeners);
         String url = text(config, URL, "");
+        InitialUser administrator = Administrator.read(config);
         NodeSettings settings = NodeSettings.of(
                 node,
                 dataDirectory.resolve(node.dataDir(), warnings::add),
@@ -170,7 +172,8 @@ public final class NodeConfigReader {
                 config.getConfigMapping(LeaseConfig.class),
                 config.getConfigMapping(LogConfig.class),
                 config.getConfigMapping(HealthConfig.class),
-                BrokerValues.read(config, url.isBlank(), warnings::add),
+                BrokerValues.read(config, url.isBlank(), administrator, warnings::add),
+                administrator,
                 url.isBlank() ? null : url,
                 text(config, START_TIMEOUT, ""));
         if (url.isBlank() && !text(config, "quarkus.datasource.username", "").isEmpty()) {

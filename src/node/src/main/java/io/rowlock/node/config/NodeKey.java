@@ -48,6 +48,14 @@ public record NodeKey(String name, String defaultValue, String description) {
                     "PLAINTEXT",
                     "The security protocol. Only PLAINTEXT is supported."),
             new NodeKey(
+                    Administrator.USERNAME,
+                    "",
+                    "The first administrator: a super user that is created, if missing, with credentials for both SCRAM mechanisms."),
+            new NodeKey(
+                    Administrator.PASSWORD,
+                    "",
+                    "The administrator's first password. It does not replace the password of an existing user."),
+            new NodeKey(
                     "rowlock.lease.ttl",
                     "6s",
                     "How long the node's lease lasts without a renewal, from 2s to"

@@ -3,6 +3,7 @@ package io.rowlock.node.config;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.SystemLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param openFiles how many files of segments may be open at once, 16 or more
  * @param diskReserveBytes the disk space that records must leave free
  * @param broker Kafka's settings
+ * @param administrator the first administrator, if one is configured
  * @param databaseUrl null for the embedded PostgreSQL
  * @param databaseStartTimeout how long a start waits for PostgreSQL, 1 second to 1 hour
  */
@@ -38,6 +40,7 @@ public record NodeSettings(
         int openFiles,
         long diskReserveBytes,
         BrokerSettings broker,
+        @Nullable InitialUser administrator,
         @Nullable String databaseUrl,
         Duration databaseStartTimeout) {
 
@@ -78,6 +81,7 @@ public record NodeSettings(
             LogConfig log,
             HealthConfig health,
             BrokerSettings broker,
+            @Nullable InitialUser administrator,
             @Nullable String databaseUrl,
             String databaseStartTimeout) {
         if (databaseUrl != null && !DatabaseUrl.isForPostgres(databaseUrl)) {
@@ -104,6 +108,7 @@ public record NodeSettings(
                 openFiles(log.openFiles()),
                 ValueParser.bytes("rowlock.log.disk-reserve", log.diskReserve()),
                 broker,
+                administrator,
                 databaseUrl,
                 ValueParser.duration(
                         NodeConfigReader.START_TIMEOUT,

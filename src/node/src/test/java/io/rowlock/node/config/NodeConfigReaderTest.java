@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -39,6 +40,25 @@ class NodeConfigReaderTest {
 
     private ListenerSettings client() {
         return read().settings().listeners().get(0);
+    }
+
+    @Test
+    void theAdministratorJoinsTheSuperUsers() {
+        environment.put("ROWLOCK_SECURITY_ADMIN_USERNAME", "admin");
+        environment.put("ROWLOCK_SECURITY_ADMIN_PASSWORD", "se,cret");
+        NodeSettings settings = read("rowlock.broker.super.users", "User:ops");
+        assertThat(settings.administrator()).isEqualTo(new InitialUser("admin", "se,cret"));
+        assertThat(settings.toString()).doesNotContain("se,cret");
+        assertThat(settings.broker().superUsers()).containsExactlyInAnyOrder("User:ops", "User:admin");
+    }
+
+    @Test
+    void theAdministratorNeedsAPasswordAndASingleName() {
+        assertThatThrownBy(() -> read(Administrator.USERNAME, "admin")).hasMessageContaining("password is not set");
+        file.put(Administrator.PASSWORD, "secret");
+        assertThatThrownBy(() -> read(Administrator.USERNAME, "a;User:b")).hasMessageContaining("without a semicolon");
+        assertThatThrownBy(() -> read(Administrator.USERNAME, "ANONYMOUS"))
+                .hasMessageContaining("other than ANONYMOUS");
     }
 
     @Test

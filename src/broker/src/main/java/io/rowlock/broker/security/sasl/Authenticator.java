@@ -41,7 +41,12 @@ public final class Authenticator {
      * @param jwksFetches waits for the identity provider
      */
     public Authenticator(
-            PeerAuthenticator peers, SaslSettings settings, Supplier<MetadataImage> image, Clock clock, Executor logins, Executor jwksFetches) {
+            PeerAuthenticator peers,
+            SaslSettings settings,
+            Supplier<MetadataImage> image,
+            Clock clock,
+            Executor logins,
+            Executor jwksFetches) {
         this.peers = peers;
         this.settings = settings;
         this.image = image;

@@ -39,7 +39,11 @@ class ScramUsersTest {
 
     @BeforeAll
     void start(@TempDir Path data) throws Exception {
-        broker = new SaslBroker(data, SaslBroker.PASSWORD_MECHANISMS, Map.of(), "admin");
+        broker = new SaslBroker(
+                data,
+                SaslBroker.PASSWORD_MECHANISMS,
+                Map.of("super.users", "User:admin", "allow.everyone.if.no.acl.found", "false"),
+                "admin");
         admin = Admin.create(broker.clientSettings("SCRAM-SHA-512", "admin", SaslBroker.password("admin")));
     }
 
