@@ -4,9 +4,11 @@ import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.tls.TlsProbe;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.message.ApiVersionsRequest;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +31,7 @@ public final class BrokerHealth {
     private final PeerReachability reachability;
     private final IsrReadiness catchingUp;
     private final BooleanSupplier fenced;
+    private final Vertx vertx;
     private final PeerNetwork network;
     private final List<RunningBroker.Address> listeners;
 
@@ -42,12 +45,14 @@ public final class BrokerHealth {
             PeerReachability reachability,
             IsrReadiness catchingUp,
             BooleanSupplier fenced,
+            Vertx vertx,
             PeerNetwork network,
             List<RunningBroker.Address> listeners) {
         this.threads = threads;
         this.reachability = reachability;
         this.catchingUp = catchingUp;
         this.fenced = fenced;
+        this.vertx = vertx;
         this.network = network;
         this.listeners = List.copyOf(listeners);
     }
@@ -85,9 +90,10 @@ public final class BrokerHealth {
 
     private CompletableFuture<@Nullable String> probe(RunningBroker.Address listener) {
         String host = WILDCARD_HOSTS.contains(listener.host()) ? "localhost" : listener.host();
-        return network.connect(host, listener.port(), PROBE_TIMEOUT)
-                .thenCompose(BrokerHealth::probe)
-                .handle((response, failure) -> failure == null
+        CompletionStage<?> probe = listener.security().protocol().usesTls()
+                ? TlsProbe.run(vertx, host, listener.port(), PROBE_TIMEOUT)
+                : network.connect(host, listener.port(), PROBE_TIMEOUT).thenCompose(BrokerHealth::probe);
+        return probe.handle((response, failure) -> failure == null
                         ? null
                         : "the listener " + listener.name() + " does not respond: "
                                 + reason(failure).getMessage())

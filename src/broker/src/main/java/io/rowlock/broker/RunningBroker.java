@@ -9,12 +9,15 @@ import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.broker.security.AuthorizationMode;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.CallerLoopScheduler;
 import io.rowlock.net.VertxInternals;
+import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.net.peer.TcpPeerNetwork;
+import io.rowlock.net.tls.ClientTls;
 import io.rowlock.ports.CallerRunsOwner;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
@@ -71,8 +74,18 @@ public final class RunningBroker {
      * The address of a listener.
      *
      * @param name the listener's name in the registration
+     * @param outgoingTls only for the peer listener: how this node connects to peer listeners that use TLS
      */
-    public record Address(String name, String host, int port, ListenerSecurity security) {
+    public record Address(
+            String name,
+            String host,
+            int port,
+            ListenerSecurity security,
+            @Nullable ClientTls outgoingTls) {
+        public Address(String name, String host, int port, ListenerSecurity security) {
+            this(name, host, port, security, null);
+        }
+
         public Address(String name, String host, int port) {
             this(name, host, port, ListenerSecurity.PLAINTEXT);
         }
@@ -121,6 +134,7 @@ public final class RunningBroker {
                         dependencies.membership()::brokerEpoch,
                         broker::isOffline),
                 broker::isKnownFenced,
+                dependencies.vertx(),
                 network(config, ports, "rowlock-health"),
                 clients);
     }
@@ -128,6 +142,12 @@ public final class RunningBroker {
     private TcpPeerNetwork network(Broker.Config config, Broker.Ports ports, String clientId) {
         return new TcpPeerNetwork(
                 dependencies.vertx(), ports.clock(), FetcherLimits.responseBytesMax(config.settings()), clientId);
+    }
+
+    private PeerNetwork peerNetwork(Broker.Config config, Broker.Ports ports, @Nullable ClientTls tls) {
+        TcpPeerNetwork tcp = network(config, ports, "rowlock-node-" + config.nodeId());
+        return new RegisteredProtocolNetwork(
+                tcp, tls == null ? null : tcp.withTls(tls), dependencies.metadata()::image);
     }
 
     /** The health checks. They are valid from the return of {@link #start} until the call of {@link #stop}. */
@@ -193,7 +213,7 @@ public final class RunningBroker {
         }
         if (!peers.isEmpty()) {
             broker.startReplication(
-                    broker.authenticated(network(config, ports, "rowlock-node-" + config.nodeId())),
+                    broker.authenticated(peerNetwork(config, ports, peers.get(0).outgoingTls())),
                     member::brokerEpoch,
                     broker.startElections(member),
                     reachability.start());

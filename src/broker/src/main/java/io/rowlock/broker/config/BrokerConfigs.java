@@ -67,6 +67,11 @@ public final class BrokerConfigs {
             .validatedBy(specialOrBetween(-1, 1, Long.MAX_VALUE))
             .documented("The idle time after which a connection is closed, in milliseconds. -1 means never.");
 
+    public static final Setting SSL_PRINCIPAL_MAPPING_RULES = Setting.named(
+                    "ssl.principal.mapping.rules", SettingType.STRING, "DEFAULT")
+            .documented("Rules that turn the distinguished name of a client certificate into a user name, separated"
+                    + " by commas: RULE:pattern/replacement/[LU], or DEFAULT for the whole name.");
+
     // Reading
 
     public static final Setting FETCH_MAX_BYTES = Setting.named("fetch.max.bytes", INT, "57671680")
@@ -205,6 +210,7 @@ public final class BrokerConfigs {
             QUEUED_MAX_REQUEST_BYTES,
             MAX_CONNECTIONS,
             CONNECTIONS_MAX_IDLE_MS,
+            SSL_PRINCIPAL_MAPPING_RULES,
             FETCH_MAX_BYTES,
             MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS,
             MAX_REQUEST_PARTITION_SIZE_LIMIT,

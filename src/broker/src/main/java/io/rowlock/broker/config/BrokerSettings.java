@@ -218,6 +218,10 @@ public final class BrokerSettings {
         }
     }
 
+    public String sslPrincipalMappingRules() {
+        return value(BrokerConfigs.SSL_PRINCIPAL_MAPPING_RULES);
+    }
+
     private void checkConsistency() {
         checkWait(ReplicationConfigs.SOCKET_TIMEOUT_MS, replication.socketTimeout());
         checkWait(ReplicationConfigs.LAG_TIME_MAX_MS, replication.lagTimeMax());

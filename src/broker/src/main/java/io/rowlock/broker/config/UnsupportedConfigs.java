@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 final class UnsupportedConfigs {
 
     private static final String NO_TIERS = "there is no tiered storage";
-    private static final String NO_SECURITY = "there is no authentication or encryption in this version";
     private static final String NO_TRANSACTIONS = "there are no transactions in this version";
     private static final String NO_GROUPS = "this version supports only classic groups";
     private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
@@ -56,14 +55,17 @@ final class UnsupportedConfigs {
     private static Map<String, String> brokerNames() {
         Map<String, String> reasons = new LinkedHashMap<>();
         ownNames(reasons);
+        each(reasons, "write rowlock.listeners.<name>.client-auth", "ssl.client.auth");
+        each(reasons, "TLS is configured under quarkus.tls, and selected for each listener", "ssl.");
         each(reasons, NO_CONTROLLER, "controller.", "zookeeper.", "metadata.", "process.roles", "unstable.");
         each(reasons, "controlled shutdown is always on", "controlled.");
         each(reasons, NO_CONTROLLER, "initial.broker.registration.timeout.ms", "server.max.startup.time.ms");
         each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
         each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.session.timeout.ms");
-        each(reasons, NO_SECURITY, "ssl.", "security.", "delegation.token.");
+        each(reasons, "write rowlock.listeners.peer.protocol", "security.inter.broker.protocol");
+        each(reasons, "delegation tokens are not supported", "delegation.token.");
         each(reasons, "the built-in authorizer enforces ACLs once a listener authenticates", "authorizer.class.name");
-        each(reasons, NO_SECURITY, "principal.builder.class");
+        each(reasons, NO_CLASSES, "principal.builder.class", "security.");
         each(reasons, "set rowlock.listeners.<name>.sasl-mechanisms", "sasl.enabled.mechanisms");
         each(reasons, "Kerberos is not supported", "sasl.kerberos.");
         each(reasons, "ACLs decide the rights, not a token's scope", "sasl.oauthbearer.scope.claim.name");

@@ -46,6 +46,10 @@ public final class BrokerMetrics {
             "SASL logins, including re-authentications, by result: success or failure",
             "mechanism",
             "result");
+    public static final Metric CERTIFICATE_EXPIRY = Metric.gauge(
+            "rowlock_certificate_expiry_timestamp_seconds",
+            "Unix time at which the first certificate in a TLS listener's chain expires",
+            "listener_name");
     public static final Metric REQUEST_MEMORY =
             Metric.gauge("rowlock_request_memory_bytes", "Memory used by client requests in flight");
     public static final Metric REQUEST_MEMORY_MAX = Metric.gauge(
@@ -143,6 +147,7 @@ public final class BrokerMetrics {
                 COLD_READS,
                 CONNECTIONS,
                 LOGINS,
+                CERTIFICATE_EXPIRY,
                 REQUEST_MEMORY,
                 REQUEST_MEMORY_MAX,
                 DIRECT_MEMORY,

@@ -1,11 +1,14 @@
 package io.rowlock.broker.wire;
 
+import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.net.server.RequestHandler;
 import io.rowlock.net.server.ServerConnection;
+import io.rowlock.net.tls.ServerTls;
+import java.util.Objects;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,12 @@ final class TlsAuthentication implements RequestHandler {
     @Override
     public void handshakeCompleted(SSLSession session) {
         String name = certifiedName(session);
+        ServerTls tls = Objects.requireNonNull(client.security().tls());
+        if (name == null && tls.clientAuth() == ClientAuth.REQUIRE) {
+            audit(null, "the session has no client certificate");
+            connection.close();
+            return;
+        }
         if (name == null || kind != ListenerKind.CLIENT || client.security().protocol() != SecurityProtocol.SSL) {
             accepted = true;
             return;

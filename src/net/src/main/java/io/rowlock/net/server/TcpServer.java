@@ -204,7 +204,9 @@ public final class TcpServer {
                 .completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS)
                 .thenCompose(any -> {
                     closeConnections();
-                    return closeSocket();
+                    return tls == null
+                            ? closeSocket()
+                            : closeSocket().thenRunAsync(tls::close, VertxInternals.internalWorkers(vertx));
                 });
     }
 

@@ -5,8 +5,10 @@ import io.rowlock.broker.BrokerHealth;
 import io.rowlock.broker.RunningBroker;
 import io.rowlock.broker.RunningBroker.Address;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.tls.ListenerCertificates;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -17,7 +19,12 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class BrokerEngine implements Engine {
 
+    private final ListenerCertificates certificates;
     private volatile @Nullable RunningBroker broker;
+
+    BrokerEngine(ListenerCertificates certificates) {
+        this.certificates = certificates;
+    }
 
     @Override
     public void start(Context context) throws Exception {
@@ -51,9 +58,11 @@ public class BrokerEngine implements Engine {
         broker = started;
     }
 
-    private static List<Address> addresses(NodeSettings settings, boolean forPeers) {
+    private List<Address> addresses(NodeSettings settings, boolean forPeers) {
+        PrincipalMappingRules rules =
+                PrincipalMappingRules.parse(settings.broker().sslPrincipalMappingRules());
         return settings.listeners(forPeers).stream()
-                .map(one -> new Address(one.name(), one.host(), one.port()))
+                .map(one -> certificates.address(one, rules))
                 .toList();
     }
 
@@ -68,6 +77,7 @@ public class BrokerEngine implements Engine {
         RunningBroker running = broker;
         if (running != null) {
             running.read(sink);
+            certificates.read(sink);
         }
     }
 

@@ -18,6 +18,7 @@ import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.ChangeNotifications;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.RegisteredNode;
+import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemScheduler;
 import io.vertx.core.Vertx;
@@ -48,6 +49,7 @@ public class RowlockApplication implements QuarkusApplication {
     private final PostgresGroupStore groupStore;
     private final Vertx vertx;
     private final HttpServer http;
+    private final ListenerCertificates certificates;
     private final Engine engine;
     private final NodeStatus status;
 
@@ -61,6 +63,7 @@ public class RowlockApplication implements QuarkusApplication {
             PostgresGroupStore groupStore,
             Vertx vertx,
             HttpServer http,
+            ListenerCertificates certificates,
             Engine engine,
             NodeStatus status) {
         this.dataSource = dataSource;
@@ -72,6 +75,7 @@ public class RowlockApplication implements QuarkusApplication {
         this.groupStore = groupStore;
         this.vertx = vertx;
         this.http = http;
+        this.certificates = certificates;
         this.engine = engine;
         this.status = status;
     }
@@ -111,6 +115,7 @@ public class RowlockApplication implements QuarkusApplication {
         seen.follow(metadata::image);
         store.detectRollbacks(seen);
         List<Step> steps = new ArrayList<>();
+        steps.add(new CertificateStep(certificates, settings, clock));
         steps.add(DatabaseStep.of(
                 settings,
                 launch.embedded(),

@@ -6,6 +6,7 @@ import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.smallrye.config.SmallRyeConfig;
 import java.time.Duration;
@@ -60,6 +61,7 @@ final class BrokerValues {
         try {
             BrokerSettings settings = BrokerSettings.of(values);
             checkLimits(settings);
+            checkMappingRules(settings);
             if (alone && settings.defaultReplicationFactor() > 1) {
                 warnings.accept(
                         KnownKeys.BROKER + "default.replication.factor is " + settings.defaultReplicationFactor()
@@ -124,6 +126,15 @@ final class BrokerValues {
                 topics.minCompactionLagMs(),
                 topics.maxCompactionLagMs(),
                 "the value of log.cleaner.max.compaction.lag.ms");
+    }
+
+    private static void checkMappingRules(BrokerSettings settings) {
+        try {
+            PrincipalMappingRules.parse(settings.sslPrincipalMappingRules());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidConfigException(
+                    KnownKeys.BROKER + "ssl.principal.mapping.rules is invalid: " + e.getMessage() + ".");
+        }
     }
 
     /** Smaller batches still work, so these are not errors. */

@@ -20,7 +20,8 @@ final class KnownKeys {
     static final String BROKER = "rowlock.broker.";
     static final String LISTENERS = "rowlock.listeners.";
 
-    private static final String LISTENER_KEYS = "host|port|advertised-host|advertised-port|protocol";
+    private static final String LISTENER_KEYS =
+            "host|port|advertised-host|advertised-port|protocol|tls-configuration-name|client-auth|tls-engine|sasl-mechanisms";
     private static final Pattern LISTENER = Pattern.compile("rowlock\\.listeners\\.[^.]+\\.(" + LISTENER_KEYS + ")");
     private static final Pattern NOT_IN_A_VARIABLE = Pattern.compile("[^A-Z0-9\u0001]");
 

@@ -1,6 +1,10 @@
 package io.rowlock.node.config;
 
 import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.security.SaslMechanism;
+import io.rowlock.broker.security.SecurityProtocol;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of a listener.
@@ -8,11 +12,28 @@ import io.rowlock.broker.cluster.image.Endpoint;
  * @param host address to bind
  * @param port to bind, 1 to 65535
  * @param advertised the endpoint that clients and peers connect to
+ * @param saslMechanisms empty unless the protocol uses SASL
+ * @param tls null unless the protocol uses TLS, or the peer listener names a TLS configuration
  */
-public record ListenerSettings(String name, String host, int port, Endpoint advertised) {
+public record ListenerSettings(
+        String name,
+        String host,
+        int port,
+        Endpoint advertised,
+        List<SaslMechanism> saslMechanisms,
+        @Nullable TlsSettings tls) {
 
     /** The name of the inter-node listener. */
     public static final String PEER = "peer";
+
+    /** Creates the settings of a listener without TLS and SASL. */
+    public ListenerSettings(String name, String host, int port, Endpoint advertised) {
+        this(name, host, port, advertised, List.of(), null);
+    }
+
+    public SecurityProtocol protocol() {
+        return SecurityProtocol.valueOf(advertised.protocol());
+    }
 
     public boolean isForPeers() {
         return name.equals(PEER);

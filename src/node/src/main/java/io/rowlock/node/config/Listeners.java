@@ -64,10 +64,7 @@ final class Listeners {
         String portText = config.port().orElse(DEFAULT_PORTS.containsKey(name) ? "" + DEFAULT_PORTS.get(name) : "");
         int port = ValueParser.wholeNumber(prefix + "port", portText, 1, 65_535);
         String host = Hosts.checked(prefix + "host", config.host());
-        String protocol = config.protocol().strip();
-        if (!protocol.equals("PLAINTEXT")) {
-            throw ValueParser.invalid(prefix + "protocol", protocol, "PLAINTEXT, the only supported protocol");
-        }
+        ListenerProtocols security = new ListenerProtocols(name, config);
         String advertisedKey = prefix + "advertised-host";
         String advertisedHost = config.advertisedHost()
                 .filter(text -> !text.isBlank())
@@ -80,7 +77,13 @@ final class Listeners {
         int advertisedPort = config.advertisedPort()
                 .map(text -> ValueParser.wholeNumber(prefix + "advertised-port", text, 1, 65_535))
                 .orElse(port);
-        return new ListenerSettings(name, host, port, new Endpoint(advertisedHost, advertisedPort, protocol));
+        return new ListenerSettings(
+                name,
+                host,
+                port,
+                new Endpoint(advertisedHost, advertisedPort, security.protocol().name()),
+                security.saslMechanisms(),
+                security.tls());
     }
 
     private static String machineName(String advertisedKey) {

@@ -33,5 +33,14 @@ public interface ListenersConfig {
 
         @WithDefault("PLAINTEXT")
         String protocol();
+
+        Optional<String> tlsConfigurationName();
+
+        Optional<String> clientAuth();
+
+        @WithDefault("auto")
+        String tlsEngine();
+
+        Optional<String> saslMechanisms();
     }
 }

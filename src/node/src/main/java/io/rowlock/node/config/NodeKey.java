@@ -46,7 +46,24 @@ public record NodeKey(String name, String defaultValue, String description) {
             new NodeKey(
                     "rowlock.listeners.<name>.protocol",
                     "PLAINTEXT",
-                    "The security protocol. Only PLAINTEXT is supported."),
+                    "The security protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. The listener peer takes only the first two."),
+            new NodeKey(
+                    "rowlock.listeners.<name>.tls-configuration-name",
+                    "",
+                    "The configuration under quarkus.tls that has the listener's key and trust store. If unset,"
+                            + " a TLS listener uses Quarkus' default configuration."),
+            new NodeKey(
+                    "rowlock.listeners.<name>.client-auth",
+                    "none",
+                    "Whether clients of a TLS listener present a certificate: none, requested or required."),
+            new NodeKey(
+                    "rowlock.listeners.<name>.tls-engine",
+                    "auto",
+                    "The TLS implementation: boringssl, jdk, or auto for BoringSSL with the JDK as the fallback."),
+            new NodeKey(
+                    "rowlock.listeners.<name>.sasl-mechanisms",
+                    "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN",
+                    "The mechanisms of a SASL listener, separated by commas. OAUTHBEARER is also supported."),
             new NodeKey(
                     Administrator.USERNAME,
                     "",

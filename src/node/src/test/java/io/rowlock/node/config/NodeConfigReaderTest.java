@@ -267,8 +267,23 @@ class NodeConfigReaderTest {
 
     @Test
     void aProtocolThatIsNotServedIsRejected() {
-        assertThatThrownBy(() -> read("rowlock.listeners.client.protocol", "SASL_SSL"))
-                .hasMessageContaining("write PLAINTEXT");
+        assertThatThrownBy(() -> read("rowlock.listeners.client.protocol", "TLS"))
+                .hasMessageContaining("write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL");
+        assertThatThrownBy(() -> read("rowlock.listeners.peer.protocol", "SASL_SSL"))
+                .hasMessageContaining("write PLAINTEXT or SSL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls-configuration-name", "client-auth", "sasl-mechanisms"})
+    void aSecuritySettingThatAPlaintextListenerWouldIgnoreIsRejected(String key) {
+        assertThatThrownBy(() -> read("rowlock.listeners.client." + key, "required"))
+                .hasMessageContaining(key + " has no effect, because rowlock.listeners.client.protocol is PLAINTEXT");
+    }
+
+    @Test
+    void anInvalidPrincipalMappingRuleIsRejected() {
+        assertThatThrownBy(() -> read("rowlock.broker.ssl.principal.mapping.rules", "RULE:(/x/"))
+                .hasMessageContaining("'(' is not a regular expression");
     }
 
     @Test

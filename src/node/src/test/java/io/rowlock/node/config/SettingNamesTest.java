@@ -33,7 +33,7 @@ class SettingNamesTest {
         "broker.rack, write rowlock.rack",
         "log.dirs, write rowlock.data-dir",
         "advertised.listeners, rowlock.listeners.<name>.host",
-        "ssl.keystore.password, no authentication or encryption",
+        "ssl.keystore.password, configured under quarkus.tls",
         "KAFKA_NUM_PARTITIONS, write rowlock.broker.num.partitions",
         "ROWLOCK_NODE_ID, write rowlock.node-id",
         "Rowlock.Node-Id, write rowlock.node-id",
@@ -62,7 +62,7 @@ class SettingNamesTest {
         "KAFKA_NODE_ID, write ROWLOCK_NODE_ID",
         "KAFKA_ADVERTISED_LISTENERS, ROWLOCK_LISTENERS_",
         "KAFKA_ADVERTISED_HOST_NAME, write ROWLOCK_LISTENERS_CLIENT_ADVERTISED_HOST",
-        "KAFKA_SSL_KEY_PASSWORD, no authentication or encryption",
+        "KAFKA_SSL_KEY_PASSWORD, configured under quarkus.tls",
         "KAFKA_CFG_COLOUR, is not a Rowlock setting",
         "ROWLOCK_LOG_RETENTION_HOURS, write ROWLOCK_BROKER_LOG_RETENTION_HOURS",
         "ROWLOCK_NODEID, did you mean ROWLOCK_NODE_ID?"

@@ -1,0 +1,5 @@
+/** TLS on the connections between nodes. */
+@NullMarked
+package io.rowlock.broker.security.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,101 @@
+package io.rowlock.node.tls;
+
+import io.quarkus.tls.TlsConfiguration;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import io.quarkus.tls.runtime.VertxCertificateHolder;
+import io.rowlock.broker.RunningBroker;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.PrincipalMappingRules;
+import io.rowlock.node.config.InvalidConfigException;
+import io.rowlock.node.config.ListenerSettings;
+import io.rowlock.node.config.TlsSettings;
+import io.rowlock.ports.Clock;
+import io.vertx.core.Vertx;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Holds the certificates of the node's listeners, and polls their files for renewals. Thread-safe. */
+@Singleton
+public class ListenerCertificates {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    private final TlsConfigurationRegistry registry;
+    private final Vertx vertx;
+    private final Map<String, ListenerCertificate> byListener = new ConcurrentSkipListMap<>();
+    private volatile boolean stopped;
+
+    ListenerCertificates(TlsConfigurationRegistry registry, Vertx vertx) {
+        this.registry = registry;
+        this.vertx = vertx;
+    }
+
+    /** @throws InvalidConfigException if a listener's TLS configuration is missing or unusable */
+    public void start(List<ListenerSettings> listeners, Clock clock) {
+        for (ListenerSettings listener : listeners) {
+            TlsSettings tls = listener.tls();
+            if (tls != null) {
+                String name = listener.name();
+                byListener.put(name, new ListenerCertificate(name, tls, files(name, tls), clock));
+            }
+        }
+        if (!byListener.isEmpty()) {
+            schedulePoll();
+        }
+    }
+
+    private TlsFiles files(String listener, TlsSettings tls) {
+        String name = tls.configurationName();
+        Optional<TlsConfiguration> found = name == null ? registry.getDefault() : registry.get(name);
+        if (found.orElse(null) instanceof VertxCertificateHolder holder
+                && holder.config().keyStore().isPresent()) {
+            return new TlsFiles(vertx, holder.getName(), holder.config());
+        }
+        throw new InvalidConfigException("Listener " + listener + " has no key for TLS: set " + tls.prefix()
+                + ".key-store.pem.0.cert and .key, or " + tls.prefix() + ".key-store.p12.path and .password, or name"
+                + " another configuration in rowlock.listeners." + listener + ".tls-configuration-name.");
+    }
+
+    private void schedulePoll() {
+        if (!stopped) {
+            vertx.setTimer(
+                    POLL_INTERVAL.toMillis(),
+                    any -> vertx.executeBlocking(this::poll, false).onComplete(done -> schedulePoll()));
+        }
+    }
+
+    private boolean poll() {
+        byListener.values().forEach(ListenerCertificate::renew);
+        return true;
+    }
+
+    public void stop() {
+        stopped = true;
+    }
+
+    /** Returns the listener as the broker takes it. Call it after {@link #start}. */
+    public RunningBroker.Address address(ListenerSettings listener, PrincipalMappingRules principalMapping) {
+        ListenerCertificate certificate = byListener.get(listener.name());
+        ListenerSecurity security = new ListenerSecurity(
+                listener.protocol(),
+                listener.saslMechanisms(),
+                certificate != null && listener.protocol().usesTls() ? certificate.server() : null,
+                principalMapping);
+        return new RunningBroker.Address(
+                listener.name(),
+                listener.host(),
+                listener.port(),
+                security,
+                certificate != null && listener.isForPeers() ? certificate.client() : null);
+    }
+
+    public void read(MetricSink sink) {
+        byListener.forEach((listener, certificate) -> sink.value(
+                BrokerMetrics.CERTIFICATE_EXPIRY, certificate.expiry().getEpochSecond(), listener));
+    }
+}

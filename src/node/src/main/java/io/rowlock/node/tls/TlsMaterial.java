@@ -1,0 +1,77 @@
+package io.rowlock.node.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of a TLS configuration's files.
+ *
+ * @param chain starts with the key's own certificate
+ * @param trust null if the configuration has no trust store
+ */
+record TlsMaterial(
+        PrivateKey key,
+        List<X509Certificate> chain,
+        @Nullable TrustManagerFactory trust) {
+
+    /** Returns when the first certificate of the chain expires. */
+    Instant expiry() {
+        return firstToExpire().getNotAfter().toInstant();
+    }
+
+    private X509Certificate firstToExpire() {
+        return chain.stream()
+                .min(Comparator.comparing(X509Certificate::getNotAfter))
+                .orElseThrow();
+    }
+
+    /** @throws GeneralSecurityException if clients would reject every handshake at that time */
+    void verify(Instant now) throws GeneralSecurityException {
+        if (now.isAfter(expiry())) {
+            throw new GeneralSecurityException(
+                    "the certificate " + firstToExpire().getSubjectX500Principal() + " expired at " + expiry());
+        }
+        Instant start = chain.get(0).getNotBefore().toInstant();
+        if (now.isBefore(start)) {
+            throw new GeneralSecurityException("the certificate " + this + " is not valid before " + start);
+        }
+        if (!keyMatchesCertificate()) {
+            throw new GeneralSecurityException("the private key does not belong to the certificate " + this);
+        }
+    }
+
+    /** A renewal that replaces the two files one after the other has a mismatched pair in between. */
+    private boolean keyMatchesCertificate() throws GeneralSecurityException {
+        if (!key.getAlgorithm().equals(chain.get(0).getPublicKey().getAlgorithm())) {
+            return false;
+        }
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "RSA", "RSASSA-PSS" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        byte[] signed = signature.sign();
+        signature.initVerify(chain.get(0).getPublicKey());
+        try {
+            return signature.verify(signed);
+        } catch (SignatureException otherKeySize) {
+            return false;
+        }
+    }
+
+    /** Returns the certificate's subject, and never the key. */
+    @Override
+    public String toString() {
+        return chain.get(0).getSubjectX500Principal().getName();
+    }
+}
