@@ -101,6 +101,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Request memory on {{ $labels.instance }} is more than 90% used; at 100%, requests wait"
+      - alert: RowlockCertificateExpiresSoon
+        expr: rowlock_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of listener {{ $labels.listener_name }} on {{ $labels.instance }} expires in less than 7 days"
       - alert: RowlockRecordsRefused
         expr: sum by (instance, error) (rate(rowlock_request_errors_total{api="Produce",error=~"NOT_ENOUGH_REPLICAS.*|KAFKA_STORAGE_ERROR|REQUEST_TIMED_OUT"}[5m])) > 0
         for: 5m

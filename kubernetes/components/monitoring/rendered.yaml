@@ -135,6 +135,14 @@ spec:
       for: 10m
       labels:
         severity: warning
+    - alert: RowlockCertificateExpiresSoon
+      annotations:
+        summary: The certificate of listener {{ $labels.listener_name }} on {{ $labels.instance
+          }} expires in less than 7 days
+      expr: rowlock_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+      for: 15m
+      labels:
+        severity: warning
     - alert: RowlockRecordsRefused
       annotations:
         summary: Producers receive {{ $labels.error }} from {{ $labels.instance }}

@@ -2,6 +2,7 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
@@ -36,8 +37,10 @@ class MetricsTest {
             Pattern.compile("- alert: (\\w+)\\n +expr: (?:>-\\n)?(.*?)\\n +(?:for|labels):", Pattern.DOTALL);
     private static final Pattern PANEL = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
+    /** Only a node with a TLS listener reports the expiry of a certificate. */
     @RegisterExtension
-    static final Cluster cluster = Cluster.direct("metrics");
+    static final Cluster cluster =
+            Cluster.direct("metrics", PemFiles.peerSettings(TestServers.freshHome("metrics-certificates")));
 
     private static Scraped seen = new Scraped();
     private static String topic = "";
