@@ -68,7 +68,10 @@ final class ListenerProtocols {
         Optional<String> name = config.tlsConfigurationName().map(String::strip);
         if (!protocol.usesTls()) {
             String withTls = forPeers ? "SSL" : "SSL or SASL_SSL";
-            requireUnset("client-auth", config.clientAuth().filter(value -> !value.equalsIgnoreCase("none")), withTls);
+            requireUnset(
+                    "client-auth",
+                    Optional.of(config.clientAuth()).filter(value -> !value.equalsIgnoreCase("none")),
+                    withTls);
             if (!forPeers || name.isEmpty()) {
                 requireUnset("tls-configuration-name", name, withTls);
                 return null;
@@ -76,7 +79,7 @@ final class ListenerProtocols {
         }
         return new TlsSettings(
                 name.orElse(null),
-                clientAuth(config.clientAuth().orElse("none")),
+                clientAuth(config.clientAuth()),
                 ValueParser.oneOf(prefix + "tls-engine", config.tlsEngine(), TlsSettings.Engine.class));
     }
 

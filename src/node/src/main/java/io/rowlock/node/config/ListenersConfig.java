@@ -36,7 +36,8 @@ public interface ListenersConfig {
 
         Optional<String> tlsConfigurationName();
 
-        Optional<String> clientAuth();
+        @WithDefault("none")
+        String clientAuth();
 
         @WithDefault("auto")
         String tlsEngine();

@@ -62,8 +62,9 @@ public record NodeKey(String name, String defaultValue, String description) {
                     "The TLS implementation: boringssl, jdk, or auto for BoringSSL with the JDK as the fallback."),
             new NodeKey(
                     "rowlock.listeners.<name>.sasl-mechanisms",
-                    "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN",
-                    "The mechanisms of a SASL listener, separated by commas. OAUTHBEARER is also supported."),
+                    "",
+                    "The mechanisms of a SASL listener, separated by commas: SCRAM-SHA-256, SCRAM-SHA-512, PLAIN and OAUTHBEARER."
+                            + " The default is the first three."),
             new NodeKey(
                     Administrator.USERNAME,
                     "",

@@ -269,6 +269,10 @@ class NodeConfigReaderTest {
     void aProtocolThatIsNotServedIsRejected() {
         assertThatThrownBy(() -> read("rowlock.listeners.client.protocol", "TLS"))
                 .hasMessageContaining("write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL");
+    }
+
+    @Test
+    void thePeerListenerTakesNoSasl() {
         assertThatThrownBy(() -> read("rowlock.listeners.peer.protocol", "SASL_SSL"))
                 .hasMessageContaining("write PLAINTEXT or SSL");
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.tls;
+
+import org.jspecify.annotations.NullMarked;
