@@ -62,7 +62,6 @@ final class UnsupportedConfigs {
         each(reasons, NO_CONTROLLER, "initial.broker.registration.timeout.ms", "server.max.startup.time.ms");
         each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.heartbeat.interval.ms");
         each(reasons, "leases replace broker heartbeats; write rowlock.lease.ttl", "broker.session.timeout.ms");
-        each(reasons, "write rowlock.listeners.peer.protocol", "security.inter.broker.protocol");
         each(reasons, "delegation tokens are not supported", "delegation.token.");
         each(reasons, "the built-in authorizer enforces ACLs once a listener authenticates", "authorizer.class.name");
         each(reasons, NO_CLASSES, "principal.builder.class", "security.");

@@ -55,6 +55,7 @@ class TlsTest {
         settings.put("quarkus.tls.mutual.trust-store.p12.path", trustStore.toString());
         settings.put("quarkus.tls.mutual.trust-store.p12.password", TestCertificate.PASSWORD);
         settings.put("rowlock.broker.ssl.principal.mapping.rules", "RULE:^CN=(.*?),O=Example$/$1/L");
+        settings.put("rowlock.broker.super.users", "User:alice");
 
         try (RowlockProcess node = TestServers.node("tls", settings)) {
             node.start();
@@ -70,7 +71,8 @@ class TlsTest {
             assertThat(kcat(mutualPort, pem, asAlice, "", "-C", "-t", "secret", "-e", "-q")
                             .out())
                     .isEqualTo("one\ntwo\n");
-            assertThat(kcat(pemPort, pem, List.of(), "", "-L").out()).contains("broker 1 at 127.0.0.1:" + pemPort);
+            assertThat(kcat(pemPort, pem, List.of(), "", "-L", "-t", "secret").out())
+                    .contains("broker 1 at 127.0.0.1:" + pemPort, "Topic authorization failed");
             assertThat(kcat(mutualPort, pem, List.of(), "", "-m", "1", "-L").exitCode())
                     .isNotZero();
             awaitLine(node, "reason=\"the client sent no certificate");

@@ -134,8 +134,7 @@ final class MembershipStep implements Step {
                 new NodeFeatures(FeatureLevels.SUPPORTED, settings.featureUpgrade()),
                 DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()),
                 new NodeSecurity(
-                        settings.listeners(false).stream()
-                                .anyMatch(one -> one.advertised().protocol().startsWith("SASL")),
+                        settings.listeners(false).stream().anyMatch(ListenerSettings::authenticates),
                         ClusterSecret.generate()));
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
@@ -33,6 +34,11 @@ public record ListenerSettings(
 
     public SecurityProtocol protocol() {
         return SecurityProtocol.valueOf(advertised.protocol());
+    }
+
+    /** Whether a client can authenticate, with SASL or with a certificate. */
+    public boolean authenticates() {
+        return protocol().usesSasl() || (tls != null && tls.clientAuth() != ClientAuth.NONE);
     }
 
     public boolean isForPeers() {
