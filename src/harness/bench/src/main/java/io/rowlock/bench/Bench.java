@@ -9,6 +9,7 @@ import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
+import io.rowlock.bench.security.SecurityBenchmark;
 import io.rowlock.bench.sync.SyncBenchmark;
 import java.io.IOException;
 import java.util.Arrays;
@@ -32,6 +33,7 @@ public final class Bench {
                 case "groups" -> IdleGroupsBenchmark.run(rest);
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
+                case "security" -> SecurityBenchmark.run(rest);
                 case "sync" -> SyncBenchmark.run(rest);
                 case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
@@ -51,6 +53,7 @@ public final class Bench {
                 FailoverBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
+                SecurityBenchmark.USAGE,
                 SyncBenchmark.USAGE,
                 CompactionBenchmark.USAGE);
     }

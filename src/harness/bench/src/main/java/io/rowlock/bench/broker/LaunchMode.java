@@ -16,10 +16,10 @@ public enum LaunchMode {
     /** Rowlock with the same heap, its image's class path and cache, and a PostgreSQL that runs already; both on the image's Java. */
     IMAGE;
 
-    static final List<String> KAFKA_HEAP = List.of("-Xms1g", "-Xmx1g");
+    public static final List<String> KAFKA_HEAP = List.of("-Xms1g", "-Xmx1g");
 
     /** Options of Rowlock's JVM, and of the bare loop's. */
-    List<String> heap() {
+    public List<String> heap() {
         return this == GROWING_HEAP ? List.of("-Xmx1g") : KAFKA_HEAP;
     }
 }

@@ -36,7 +36,7 @@ public final class KafkaProcess extends ServerProcess {
     }
 
     /** As {@link #in}, on these ports. */
-    static KafkaProcess on(
+    public static KafkaProcess on(
             int clientPort, int controllerPort, Path home, List<String> jvmOptions, Map<String, String> settings) {
         String controller = "127.0.0.1:" + controllerPort;
         Map<String, String> all = new LinkedHashMap<>();
