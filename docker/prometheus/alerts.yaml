@@ -28,6 +28,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions have no leader: clients cannot read or write them"
+      - alert: RowlockSuperUsersOnly
+        expr: max by (job) (rowlock_super_users_only) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Only super users are served: confirm the restored users and ACLs"
       - alert: RowlockPartitionsUnderMinIsr
         expr: rowlock_partitions_under_min_isr > 0
         for: 1m

@@ -41,6 +41,13 @@ spec:
       for: 1m
       labels:
         severity: critical
+    - alert: RowlockSuperUsersOnly
+      annotations:
+        summary: 'Only super users are served: confirm the restored users and ACLs'
+      expr: max by (job) (rowlock_super_users_only) > 0
+      for: 1m
+      labels:
+        severity: critical
     - alert: RowlockPartitionsUnderMinIsr
       annotations:
         summary: '{{ $value }} partitions led by {{ $labels.instance }} reject acks=all:

@@ -29,6 +29,7 @@ import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.ReplicaFetcherManager;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.RestoreLock;
 import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
@@ -198,7 +199,7 @@ public final class Broker {
         this.authorizer = new Authorizer(
                 metadata::image,
                 new Authorizer.Settings(settings.superUsers(), settings.allowEveryoneIfNoAclFound()),
-                () -> false,
+                () -> RestoreLock.isLocked(metadata.image()),
                 new AuditLog(ports.clock()));
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
         this.partitionServices = new PartitionServices(config, ports, stores, lease, threads, directory, liveSettings);
@@ -252,6 +253,7 @@ public final class Broker {
         partitionServices.startDiskMonitor();
         // Settings come first, because they provide the topic defaults.
         metadata.addListener(liveSettings::apply);
+        metadata.addListener(RestoreLock::log);
         metadata.addListener(partitionServices.partitions()::apply);
         metadata.addListener(partitionServices.recoveryReporter()::apply);
         partitionServices.start();
@@ -457,6 +459,7 @@ public final class Broker {
         groups.read(sink);
         quotas.readThrottles(
                 (key, count) -> sink.value(BrokerMetrics.QUOTA_THROTTLES, count.longValue(), key.keyName()));
+        sink.value(BrokerMetrics.SUPER_USERS_ONLY, RestoreLock.isLocked(metadata.image()) ? 1 : 0);
         authenticator.read(sink);
         authorizer.readDenials(
                 (api, count) -> sink.value(BrokerMetrics.AUTHORIZATION_DENIALS, count.longValue(), api.apiName()));

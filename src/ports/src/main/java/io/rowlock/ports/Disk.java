@@ -30,6 +30,11 @@ public interface Disk {
      */
     void replace(Path file, byte[] content) throws IOException;
 
+    /** Like {@link #replace}, for content with secrets. Where files have POSIX permissions, only the owner can read it. */
+    default void replacePrivate(Path file, byte[] content) throws IOException {
+        replace(file, content);
+    }
+
     boolean exists(Path path) throws IOException;
 
     /** The wall-clock time of the last write to a file, in milliseconds. A rename does not change it. */

@@ -103,6 +103,11 @@ public final class PermissionRepairingDisk implements Disk {
     }
 
     @Override
+    public void replacePrivate(Path file, byte[] content) throws IOException {
+        run(file, () -> disk.replacePrivate(file, content));
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         return call(path, () -> disk.exists(path));
     }

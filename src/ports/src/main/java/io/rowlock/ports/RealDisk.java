@@ -13,6 +13,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +73,23 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public void replacePrivate(Path file, byte[] content) throws IOException {
+        if (isPosix(file)) {
+            Path temporary = temporaryFor(file);
+            Files.deleteIfExists(temporary);
+            Files.createFile(
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        replace(file, content);
+    }
+
+    private static Path temporaryFor(Path file) {
+        return file.resolveSibling(file.getFileName() + ".tmp");
+    }
+
+    @Override
     public void replace(Path file, byte[] content) throws IOException {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        Path temporary = temporaryFor(file);
         try (DiskFile out = openOrCreate(temporary)) {
             out.truncate(0);
             out.write(0, ByteBuffer.wrap(content));

@@ -123,6 +123,9 @@ public final class BrokerMetrics {
             "Time since the last confirmed lease renewal. Up to 1/4 of rowlock.lease.ttl is normal");
     public static final Metric LEASE_RENEWALS =
             Metric.counter("rowlock_lease_renewals_total", "Confirmed and failed lease renewals", "outcome");
+    public static final Metric SUPER_USERS_ONLY = Metric.gauge(
+            "rowlock_super_users_only",
+            "1 while this node serves only super users, because the restored users and ACLs need confirmation");
     public static final Metric BROKERS_FENCED = Metric.counter(
             "rowlock_elections_total", "Nodes that this node has fenced, which starts elections for their partitions");
 
@@ -174,6 +177,7 @@ public final class BrokerMetrics {
                 LEASE_HELD,
                 LEASE_AGE,
                 LEASE_RENEWALS,
+                SUPER_USERS_ONLY,
                 BROKERS_FENCED,
                 EVENT_LOOP_DELAYS,
                 OWNER_DELAYS);

@@ -10,6 +10,7 @@ import io.quarkus.vertx.http.HttpServer;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.node.cli.Version;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
@@ -18,6 +19,7 @@ import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.ChangeNotifications;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.RegisteredNode;
+import io.rowlock.node.rebuild.SnapshotReader;
 import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemScheduler;
@@ -113,6 +115,10 @@ public class RowlockApplication implements QuarkusApplication {
         MetadataCache metadata = new MetadataCache(store, clock, scheduler, POLL_INTERVAL);
         LastSeenMetadataFile seen = launch.directory().seen();
         seen.follow(metadata::image);
+        LogDirectory directory = launch.directory().directory();
+        seen.setSecurity(
+                () -> SnapshotReader.read(directory.disk(), directory.root()),
+                membership.membership().authenticates());
         store.detectRollbacks(seen);
         List<Step> steps = new ArrayList<>();
         steps.add(new CertificateStep(certificates, settings, clock));

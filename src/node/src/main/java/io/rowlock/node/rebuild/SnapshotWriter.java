@@ -78,7 +78,7 @@ public final class SnapshotWriter implements MetadataCache.Listener {
         }
         byte[] content = MetadataSnapshot.encode(image);
         try {
-            disk.replace(file, content);
+            disk.replacePrivate(file, content);
             failing = false;
         } catch (IOException e) {
             if (!failing) {

@@ -1,6 +1,7 @@
 package io.rowlock.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
@@ -86,6 +87,12 @@ class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
     @Override
     public Runnable backUp() {
         return TestDatabase.backUp(dataSource);
+    }
+
+    @Override
+    public void confirmAccessRights() {
+        assertThatNoException()
+                .isThrownBy(() -> TestDatabase.run(dataSource, "SELECT rowlock.confirm_access_rights()"));
     }
 
     @Override

@@ -20,11 +20,14 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.security.AuthorizationMode;
+import io.rowlock.broker.security.RestoreLock;
 import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
@@ -124,6 +127,30 @@ class PostgresRebuildTest {
         get(store.reportDirectories(nodeId, brokerEpoch, Set.of(id)));
         get(store.reportLogEnds(
                 nodeId, brokerEpoch, List.of(new ReplicaReport(id, partition().leaderEpoch(), lastEpoch, endOffset))));
+    }
+
+    @Test
+    void aSecuredClusterServesOnlySuperUsersUntilConfirmed() throws Exception {
+        MetadataImage secured = MetadataSnapshot.image(
+                SNAPSHOT.clusterId(),
+                SNAPSHOT.version(),
+                List.copyOf(SNAPSHOT.topics()),
+                SNAPSHOT.brokerOverrides(),
+                SNAPSHOT.entries()
+                        .update(
+                                AuthenticatingNodes.ANY.name(),
+                                Map.of(AuthenticatingNodes.key(1), List.of()),
+                                Set.of()));
+        rebuild(
+                DEFAULTS,
+                node(1, SEEN, secured, orders(0)),
+                node(2, SEEN, secured, orders(0)),
+                node(3, SEEN, secured, orders(0)));
+        assertThat(RestoreLock.isLocked(image())).isTrue();
+
+        TestDatabase.run(dataSource, "SELECT rowlock.confirm_access_rights()");
+        assertThat(RestoreLock.isLocked(image())).isFalse();
+        assertThat(AuthorizationMode.isEnforced(image())).isTrue();
     }
 
     @Test

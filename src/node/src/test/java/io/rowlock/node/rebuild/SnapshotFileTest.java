@@ -20,11 +20,16 @@ import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.log.check.LogFormats;
 import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.node.rebuild.Inventory.Replica;
+import io.rowlock.ports.Disk;
+import io.rowlock.ports.PermissionRepairingDisk;
+import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimScheduler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +40,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A {@link SnapshotWriter} writes to a data directory, and an {@link InventoryReader} reads it back. */
 class SnapshotFileTest {
@@ -98,6 +106,31 @@ class SnapshotFileTest {
         scheduler.advance(LONGER_THAN_ANY_PAUSE);
         assertThat(stored().asDelta()).isEqualTo(image.asDelta());
         assertThat(read().snapshotMaintained()).isTrue();
+    }
+
+    @Test
+    void aRestartedNodeUsesTheSnapshotUntilItHasAnImage() throws IOException {
+        LastSeenMetadataFile seen = LastSeenMetadataFile.open(disk, ROOT);
+        seen.setSecurity(() -> SnapshotReader.read(disk, ROOT), false);
+        assertThat(seen.imageOrSnapshot().entries()).isEqualTo(Samples.ENTRIES);
+
+        write(MetadataSnapshot.FILE, "{");
+        assertThat(seen.imageOrSnapshot()).isSameAs(MetadataImage.EMPTY);
+
+        seen.follow(() -> image);
+        assertThat(seen.imageOrSnapshot()).isSameAs(image);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyTheOwnerCanReadTheFile(@TempDir Path root) throws IOException {
+        Disk real = new PermissionRepairingDisk(new RealDisk(), root);
+        Files.writeString(root.resolve(MetadataSnapshot.FILE + ".tmp"), "left by a crash");
+        new SnapshotWriter(real, root, LastSeenMetadataFile.open(real, root), scheduler, Runnable::run)
+                .onChange(MetadataImage.EMPTY, image, image.asDelta());
+
+        assertThat(Files.getPosixFilePermissions(root.resolve(MetadataSnapshot.FILE)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

@@ -88,7 +88,8 @@ public final class FeatureRules {
                 : Optional.of("Nodes " + older + " do not support it. Upgrade or unregister them first.");
     }
 
-    private static void raise(EntryEditor entries, FeatureLevels levels) {
+    /** Raises the levels that are lower, without checking the nodes. */
+    public static void raise(EntryEditor entries, FeatureLevels levels) {
         Map<List<String>, List<String>> raised = new HashMap<>();
         levels.above(entries.get(FeatureLevels.FINALIZED))
                 .byName()

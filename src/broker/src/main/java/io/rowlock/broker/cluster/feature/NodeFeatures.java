@@ -22,7 +22,8 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
      * {@code [node id] -> [broker epoch, AUTO or MANUAL, name=level, ...]}. The trigger on {@code rowlock.node} and the view
      * {@code v_node_features} read this layout too.
      */
-    static final EntryKind<Map<List<String>, List<String>>> DECLARED = new EntryKind<>("node-features", rows -> rows);
+    public static final EntryKind<Map<List<String>, List<String>>> DECLARED =
+            new EntryKind<>("node-features", rows -> rows);
 
     static List<String> key(int nodeId) {
         return List.of(Integer.toString(nodeId));

@@ -44,6 +44,8 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     private boolean snapshotMaintained;
 
     private volatile Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
+    private volatile Supplier<MetadataImage> snapshot = () -> MetadataImage.EMPTY;
+    private volatile boolean authenticates;
 
     private LastSeenMetadataFile(
             Disk disk,
@@ -113,6 +115,28 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     /** Sets the source of {@link #image}. */
     public void follow(Supplier<MetadataImage> followed) {
         image = followed;
+    }
+
+    /** Sets the sources of {@link #imageOrSnapshot} and {@link #authenticates}. */
+    public void setSecurity(Supplier<MetadataImage> storedSnapshot, boolean listenerAuthenticates) {
+        snapshot = storedSnapshot;
+        authenticates = listenerAuthenticates;
+    }
+
+    @Override
+    public MetadataImage imageOrSnapshot() {
+        MetadataImage followed = image.get();
+        TimelinePosition position = latest;
+        if (followed.version() > 0 || position == null) {
+            return followed;
+        }
+        MetadataImage stored = snapshot.get();
+        return position.clusterId().equals(stored.clusterId()) ? stored : followed;
+    }
+
+    @Override
+    public boolean authenticates() {
+        return authenticates;
     }
 
     @Override

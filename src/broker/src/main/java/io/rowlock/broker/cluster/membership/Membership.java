@@ -224,6 +224,11 @@ public final class Membership {
         return node.leaseTtl();
     }
 
+    /** Whether the registration declares a client listener that authenticates. */
+    public boolean authenticates() {
+        return node.security().authenticates();
+    }
+
     public int nodeId() {
         return node.nodeId();
     }

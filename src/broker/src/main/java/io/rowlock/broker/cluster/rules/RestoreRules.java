@@ -27,6 +27,7 @@ import java.util.UUID;
  * Handles a store that was restored to an older state. A node that has seen more starts a new timeline. It writes back
  * the topics and configs of its image, moves all counters past anything the lost timeline may have used, and makes
  * every partition leaderless. {@link RecoveryRules} then elects leaders from what the replicas hold.
+ * {@link EntryRestoreRules} handles users and ACLs.
  */
 public final class RestoreRules {
 
@@ -58,7 +59,8 @@ public final class RestoreRules {
             return startTimeline(tx, seen, check, node);
         }
         if (!check.isSameTimeline(seen)) {
-            // Another node started the new timeline. This one may know of replicas that the other did not.
+            // Another node started the new timeline. This one may know of rights or replicas that the other did not.
+            EntryRestoreRules.onTimelineJoined(tx, node, seen);
             RecoveryStatus status = tx.read().recoveryStatus();
             if (status.anyRecovering() && seen.version() > status.assignmentsKnownUntil()) {
                 searchDirectories(
@@ -82,7 +84,6 @@ public final class RestoreRules {
         List<String> nameTaken = restoreTopics();
         if (imageWins) {
             tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
-            tx.entries().replaceAll(image.entries());
         }
         List<PartitionInfo> all = new ArrayList<>(created.values());
         tx.update(stored, (id, row) -> {
@@ -93,6 +94,7 @@ public final class RestoreRules {
         });
         long version = check.newTimelineBaseVersion(seen);
         tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
+        EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
         long assignmentsKnownUntil = check.assignmentsKnownUntil(image);
         tx.add(new ProducerIdsAllocated(tx.read().nextProducerId() + RollbackCheck.PRODUCER_IDS_MARGIN));
         tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));

@@ -40,6 +40,12 @@ final class TransactionEntries implements EntryEditor {
         return tx.read().nodes().byId().values();
     }
 
+    /** The entries of every kind. */
+    MetadataEntries all() {
+        tx.read().entryKinds().forEach(this::load);
+        return current;
+    }
+
     /** Makes the stored entries of every kind equal to {@code target}, deletions included. */
     void replaceAll(MetadataEntries target) {
         Set<String> kinds = new TreeSet<>(tx.read().entryKinds());

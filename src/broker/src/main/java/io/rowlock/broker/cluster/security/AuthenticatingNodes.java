@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.security;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +15,18 @@ public final class AuthenticatingNodes {
 
     private AuthenticatingNodes() {}
 
+    public static List<Integer> in(MetadataEntries entries) {
+        return entries.rows(ANY.name()).keySet().stream()
+                .map(key -> Integer.valueOf(key.get(0)))
+                .toList();
+    }
+
+    public static List<String> key(int nodeId) {
+        return List.of(Integer.toString(nodeId));
+    }
+
     public static void declare(EntryEditor entries, int nodeId, boolean authenticates) {
-        List<String> key = List.of(Integer.toString(nodeId));
+        List<String> key = key(nodeId);
         entries.update(ANY, authenticates ? Map.of(key, List.of()) : Map.of(), authenticates ? Set.of() : Set.of(key));
     }
 }

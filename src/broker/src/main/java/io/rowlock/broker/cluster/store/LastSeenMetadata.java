@@ -44,6 +44,16 @@ public interface LastSeenMetadata {
      */
     MetadataImage image();
 
+    /** Like {@link #image}, but before the first image it returns the stored snapshot, which lacks nodes and leaders. May block. */
+    default MetadataImage imageOrSnapshot() {
+        return image();
+    }
+
+    /** Whether a client listener of the node authenticates. */
+    default boolean authenticates() {
+        return false;
+    }
+
     /** The ids of the nodes that may hold records, as far as this node knows. */
     Set<Integer> nodes();
 }

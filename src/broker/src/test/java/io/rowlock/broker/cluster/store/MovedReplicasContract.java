@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.IsrChange.Member;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.testkit.wait.Wait;
@@ -40,7 +41,13 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
     private static final class Memory implements LastSeenMetadata {
         private @Nullable TimelinePosition latest;
         private MetadataImage image = MetadataImage.EMPTY;
+        private MetadataImage snapshot = MetadataImage.EMPTY;
         private Set<Integer> nodes = Set.of();
+
+        @Override
+        public MetadataImage imageOrSnapshot() {
+            return image.version() > 0 ? image : snapshot;
+        }
 
         @Override
         public @Nullable TimelinePosition latest() {
@@ -70,14 +77,15 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         private final Memory memory = new Memory();
         final S store = access(memory);
         long brokerEpoch;
+        NodeSecurity security = NodeSecurity.NONE;
 
         Node(int id) {
             this.id = id;
         }
 
         Node join() {
-            brokerEpoch = ((Registered) Wait.result(
-                            store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL))))
+            brokerEpoch = ((Registered) Wait.result(store.register(
+                            new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL).with(security))))
                     .brokerEpoch();
             return this;
         }
@@ -90,6 +98,10 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         void follow() {
             memory.image = look();
             memory.nodes = memory.image.nodesWithRecords();
+        }
+
+        void writeSnapshot() {
+            memory.snapshot = look();
         }
 
         PartitionInfo look(PartitionId partition) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  *
  * @param <S> the store under test
  */
-public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore> extends MovedReplicasContract<S> {
+public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore> extends RestoredRightsContract<S> {
 
     @Test
     void aDetectedRestoreMakesAllPartitionsLeaderless() {
