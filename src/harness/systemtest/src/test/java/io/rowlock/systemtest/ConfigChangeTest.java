@@ -356,8 +356,9 @@ class ConfigChangeTest {
             change(admin, NODE, op(OpType.SET, "log.retention.bytes", "777777"));
             change(admin, LOGGERS, op(OpType.SET, logger, "INFO"));
             change(admin, NODE, op(OpType.SET, "log.retention.bytes", "888888"));
-            Wait.until("the second change is told", () -> server.output().contains("888888"));
-            assertThat(server.output()).doesNotContain("777777");
+            // The audit log shows both values too, but not in braces.
+            Wait.until("the second change is logged", () -> server.output().contains("=888888}"));
+            assertThat(server.output()).doesNotContain("=777777}");
             change(admin, LOGGERS, op(OpType.DELETE, logger, ""));
             change(admin, NODE, op(OpType.DELETE, "log.retention.bytes", ""));
         }
