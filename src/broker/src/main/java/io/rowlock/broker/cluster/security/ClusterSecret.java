@@ -2,8 +2,8 @@ package io.rowlock.broker.cluster.security;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.ports.SecureBytes;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +33,7 @@ public final class ClusterSecret {
     }
 
     public static ClusterSecret generate() {
-        byte[] bytes = new byte[BYTES];
-        new SecureRandom().nextBytes(bytes);
-        return new ClusterSecret(bytes);
+        return new ClusterSecret(SecureBytes.next(BYTES));
     }
 
     /** Makes this the cluster's secret, unless it has one. */

@@ -7,7 +7,6 @@ import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.ports.Clock;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,6 @@ public final class PeerAuthenticator {
     private final int nodeId;
     private final Supplier<MetadataImage> image;
     private final AuditLog audit;
-    /** Created on first use, so that a broker without peers does not pay for it at startup. */
-    private @Nullable SecureRandom random;
 
     public PeerAuthenticator(int nodeId, Supplier<MetadataImage> image, Clock clock) {
         this.nodeId = nodeId;
@@ -44,11 +41,8 @@ public final class PeerAuthenticator {
         return image.get();
     }
 
-    synchronized byte[] hello() {
-        if (random == null) {
-            random = new SecureRandom();
-        }
-        return PeerChallenge.hello(nodeId, random);
+    byte[] hello() {
+        return PeerChallenge.hello(nodeId);
     }
 
     ClusterSecret secret() {

@@ -1,10 +1,10 @@
 package io.rowlock.broker.security.peer;
 
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.ports.SecureBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 
 /**
  * One mutual challenge. Its 4 tokens travel in 2 SaslAuthenticate exchanges:
@@ -45,10 +45,11 @@ final class PeerChallenge {
         this.serverHello = serverHello;
     }
 
-    static byte[] hello(int nodeId, SecureRandom random) {
-        byte[] hello = new byte[HELLO_BYTES];
-        random.nextBytes(hello);
-        return ByteBuffer.wrap(hello).put(VERSION).putInt(nodeId).array();
+    static byte[] hello(int nodeId) {
+        return ByteBuffer.wrap(SecureBytes.next(HELLO_BYTES))
+                .put(VERSION)
+                .putInt(nodeId)
+                .array();
     }
 
     /** Returns the node id that a hello claims. */
