@@ -101,6 +101,11 @@ class ImageTest {
         kcat("served", "one\ntwo\n", "-P", "-z", "zstd");
         assertThat(kcat("served", "", "-C", "-e", "-q")).isEqualTo("one\ntwo\n");
 
+        docker("kill", "--signal=QUIT", "served");
+        Wait.await("the JVM prints a thread dump")
+                .pollInterval(Machine.PAUSE)
+                .until(() -> docker("logs", "served").contains("Full thread dump"));
+
         // The container exits with 0 after a controlled shutdown.
         docker("stop", "--time=300", "served");
         assertThat(docker("inspect", "--format={{.State.ExitCode}}", "served")).isEqualTo("0");
@@ -153,21 +158,18 @@ class ImageTest {
         }
     }
 
-    /**
-     * The whole heap is resident from the start, and large requests fill the direct buffers. Prints the peak memory and the threads.
-     * The JVM option simulates a machine with 64 CPUs.
-     */
+    /** The whole heap is resident from the start, and large requests fill the direct buffers. Prints the peak memory. */
     @ParameterizedTest
-    @CsvSource({"'', 2", "-XX:ActiveProcessorCount=64, 64"})
-    void aNodeUnderLoadStaysWithinOneGibibyte(String javaOption, int processors) throws Exception {
+    @CsvSource({"1, 2", "64, 4"})
+    void aNodeUnderLoadStaysWithinOneGibibyte(int cpuRequest, int processors) throws Exception {
         List<Integer> ports = FreePorts.take(3);
         try (PostgresServer postgres = PostgresServer.start(Machine.freshDirectory("memory"))) {
             List<String> options = new ArrayList<>(member(0, ports, postgres.access()));
             options.addAll(List.of(
                     "--memory-swap=1g",
                     "--env=ROWLOCK_BROKER_MIN_INSYNC_REPLICAS=1",
-                    "--env=CPU_REQUEST=1",
-                    "--env=JDK_JAVA_OPTIONS=-XX:InitialRAMPercentage=40 -XX:+AlwaysPreTouch " + javaOption));
+                    "--env=CPU_REQUEST=" + cpuRequest,
+                    "--env=JDK_JAVA_OPTIONS=-XX:InitialRAMPercentage=40 -XX:+AlwaysPreTouch"));
             containers().run("memory", options);
             containers().awaitHealthy("memory");
             LargeRequests.send(ports.get(0), 500, 1);
