@@ -41,7 +41,8 @@ priorityClassName: ""
 podLabels: {}
 podAnnotations: {}
 
-# The time for a controlled shutdown, after which Kubernetes kills the node.
+# The time for a controlled shutdown, after which Kubernetes kills the node. From 3 nodes on, a node waits up to 40 s less
+# than this while its shutdown would leave a partition below min.insync.replicas.
 terminationGracePeriodSeconds: 120
 
 postgresql:

@@ -82,6 +82,7 @@
 The value "settings" over the chart's defaults.
 - The data directory is not the volume's root, where some file systems have a directory lost+found.
 - The start timeout is longer than a PostgreSQL failover, because Kubernetes restarts a failed container with a growing delay.
+- The wait for min.insync.replicas leaves 40 s of the grace period for the pre-stop hook and the shutdown itself.
 */}}
 {{- define "rowlock.settingsEnvironment" -}}
 {{- $settings := dict "rowlock.data-dir" "/var/lib/rowlock/data" "rowlock.database.start-timeout" "5m" }}
@@ -91,6 +92,7 @@ The value "settings" over the chart's defaults.
 {{- end }}
 {{- if gt $nodes 2 }}
 {{- $_ := set $settings "rowlock.broker.min.insync.replicas" 2 }}
+{{- $_ := set $settings "rowlock.broker.controlled.shutdown.min.isr.wait.ms" (mul 1000 (sub .Values.terminationGracePeriodSeconds 40)) }}
 {{- end }}
 {{- $variables := list }}
 {{- range $name, $value := mergeOverwrite $settings .Values.settings }}

@@ -391,6 +391,8 @@ spec:
                 secretKeyRef:
                   name: rowlock-db-app
                   key: password
+            - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
+              value: "80000"
             - name: ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR
               value: "3"
             - name: ROWLOCK_BROKER_MIN_INSYNC_REPLICAS

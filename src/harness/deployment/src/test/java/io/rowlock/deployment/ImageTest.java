@@ -9,6 +9,9 @@ import io.rowlock.testkit.docker.DockerEngine;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -172,24 +175,39 @@ class ImageTest {
                     "--env=JDK_JAVA_OPTIONS=-XX:InitialRAMPercentage=40 -XX:+AlwaysPreTouch"));
             containers().run("memory", options);
             containers().awaitHealthy("memory");
-            LargeRequests.send(ports.get(0), 500, 1);
-            LargeRequests.send(ports.get(0), 100, 8);
-            LargeRequests.send(ports.get(0), 8, 99);
+            String java = docker("top", "memory", "-o", "pid,comm").replaceAll("(?s).*\\n(\\d+) +java.*", "$1");
+            FutureTask<Boolean> load = new FutureTask<>(() -> {
+                LargeRequests.send(ports.get(0), 500, 1);
+                LargeRequests.send(ports.get(0), 100, 8);
+                LargeRequests.send(ports.get(0), 8, 99);
+                return true;
+            });
+            new Thread(load, "large-requests").start();
+            AtomicLong peakKibibytes = new AtomicLong();
+            Wait.await("the requests complete").atMost(Machine.PATIENCE).until(() -> {
+                peakKibibytes.accumulateAndGet(status(java, "RssAnon"), Math::max);
+                return load.isDone() && load.get();
+            });
             containers().assertRuns("memory");
 
-            String java = docker("top", "memory", "-o", "pid,comm").replaceAll("(?s).*\\n(\\d+) +java.*", "$1");
             assertThat(Files.readString(Path.of("/proc", java, "cmdline")))
                     .contains("-XX:MaxDirectMemorySize=" + (1L << 30) * 30 / 100);
             assertThat(Machine.get(ports.get(2), "/q/metrics").body())
                     .contains("system_cpu_count " + processors + ".0");
-            System.out.println(processors + " CPUs: "
-                    + Files.readAllLines(Path.of("/proc", java, "status")).stream()
-                            .filter(line -> line.matches("(VmHWM|Threads):.*"))
-                            .toList());
+            System.out.printf(
+                    "%d CPUs: %d threads, at most %d MiB of anonymous memory%n",
+                    processors, status(java, "Threads"), peakKibibytes.get() >> 10);
         } finally {
             docker("rm", "--force", "memory");
             docker("volume", "rm", "memory");
         }
+    }
+
+    private static long status(String pid, String field) throws IOException {
+        return Files.readAllLines(Path.of("/proc", pid, "status")).stream()
+                .filter(line -> line.startsWith(field + ":"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
     }
 
     private static void awaitReady(int node, List<Integer> ports) {

@@ -111,6 +111,10 @@ final class Installation implements AutoCloseable {
                 "--output=jsonpath={.metadata.name}:{.status.containerStatuses[0].state.terminated.exitCode}{'\\n'}")));
     }
 
+    void awaitLog(String pod, String text) {
+        await(pod + " logs " + text, () -> kubectl("logs", pod).contains(text));
+    }
+
     String sql(String query) {
         return kubectl("exec", "rowlock-db-0", "--", "psql", "--username=rowlock", "-At", "--command=" + query);
     }

@@ -47,6 +47,7 @@ class KubeletTest {
             rowlock.helm(3);
             try (LoadProcess load = new LoadProcess(cluster, rowlock)) {
                 load.during("rolling restart", () -> restartAndExpectExitCodeZero(rowlock, 3));
+                load.during("rolling restart while a node is down", () -> restartWhileANodeIsDown(rowlock));
                 load.during("kill -9", () -> rowlock.replace("rowlock-0", () -> rowlock.kill("rowlock-0")));
                 load.during("lost volume", () -> replaceVolume(rowlock));
                 load.during(
@@ -75,6 +76,19 @@ class KubeletTest {
                     .hasSize(nodes)
                     .allMatch(line -> line.endsWith(":0"));
         }
+    }
+
+    /** The update begins with node 2 although node 0 cannot be scheduled. Node 2 must keep serving until node 0 is back. */
+    private static void restartWhileANodeIsDown(Installation rowlock) {
+        rowlock.kubectl("cordon", "machine");
+        try {
+            rowlock.kubectl("delete", "pod/rowlock-0");
+            rowlock.kubectl("rollout", "restart", "statefulset/rowlock");
+            rowlock.awaitLog("rowlock-2", "Controlled shutdown waits");
+        } finally {
+            rowlock.kubectl("uncordon", "machine");
+        }
+        rowlock.awaitRollout();
     }
 
     private static void replaceVolume(Installation rowlock) {
