@@ -29,7 +29,7 @@ RUN bash /train /tmp/node.aot
 
 FROM node
 COPY --from=trained /tmp/node.aot /opt/rowlock/
-COPY docker/image/healthy docker/image/start /opt/rowlock/bin/
+COPY docker/image/container.sh docker/image/healthy docker/image/start /opt/rowlock/bin/
 VOLUME /var/lib/rowlock
 EXPOSE 9092 9093 8080
 HEALTHCHECK --interval=10s --timeout=5s --start-period=2m CMD ["/opt/rowlock/bin/healthy"]
