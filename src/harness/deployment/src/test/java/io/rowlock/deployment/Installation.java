@@ -164,7 +164,7 @@ final class Installation implements AutoCloseable {
     @Override
     public void close() {
         System.out.println(kubectl("get", "pods,events", "--output=wide"));
-        kubectl("delete", "statefulsets", "--all");
+        kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
         kubectl("delete", "pods", "--all", "--grace-period=1", TIMEOUT);
     }
 }
