@@ -77,7 +77,7 @@ class TlsTest {
                     .isNotZero();
             awaitLine(node, "reason=\"the client sent no certificate");
 
-            TestCertificate second = authority.issue("CN=second");
+            TestCertificate second = authority.issue("CN=second", "RSA", Duration.ofDays(2), "localhost", "127.0.0.1");
             Files.writeString(pem.key(), second.keyPem());
             awaitLine(node, "the private key does not belong to the certificate CN=first");
             assertThat(served(pemPort)).isEqualTo(first.certificate());
