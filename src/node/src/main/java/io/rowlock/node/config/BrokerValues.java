@@ -79,6 +79,15 @@ final class BrokerValues {
         }
     }
 
+    static void requireOAuth(BrokerSettings settings) {
+        try {
+            settings.sasl().oauth().requireComplete();
+        } catch (InvalidSettingException e) {
+            throw new InvalidConfigException(
+                    KnownKeys.BROKER + e.settingName() + " is not set. " + e.getMessage() + ".");
+        }
+    }
+
     /** Converts {@code 2Gi} or {@code 7d} to the unit in the setting's name. Returns anything else unchanged. */
     private static String withoutUnit(String name, String value) {
         if (SIZE.matcher(name).find()) {

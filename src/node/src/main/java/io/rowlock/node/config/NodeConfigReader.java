@@ -1,6 +1,7 @@
 package io.rowlock.node.config;
 
 import io.quarkus.runtime.configuration.ConfigUtils;
+import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.RealDisk;
 import io.smallrye.config.ConfigValidationException;
@@ -176,6 +177,9 @@ public final class NodeConfigReader {
                 administrator,
                 url.isBlank() ? null : url,
                 text(config, START_TIMEOUT, ""));
+        if (listeners.stream().anyMatch(listener -> listener.saslMechanisms().contains(SaslMechanism.OAUTHBEARER))) {
+            BrokerValues.requireOAuth(settings.broker());
+        }
         if (url.isBlank() && !text(config, "quarkus.datasource.username", "").isEmpty()) {
             warnings.add("quarkus.datasource.username is ignored: " + URL
                     + " is not set, so the node runs the embedded PostgreSQL");

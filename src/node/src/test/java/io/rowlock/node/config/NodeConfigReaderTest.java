@@ -62,6 +62,14 @@ class NodeConfigReaderTest {
     }
 
     @Test
+    void aListenerWithOAuthNeedsTheKeys() {
+        file.put("rowlock.listeners.client.protocol", "SASL_PLAINTEXT");
+        assertThatThrownBy(() -> read("rowlock.listeners.client.sasl-mechanisms", "OAUTHBEARER"))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageStartingWith("rowlock.broker.sasl.oauthbearer.jwks.endpoint.url is not set");
+    }
+
+    @Test
     void theDefaultsServeClientsOfThisMachine() {
         NodeSettings settings = read().settings();
         assertThat(settings.nodeId()).isEqualTo(1);
