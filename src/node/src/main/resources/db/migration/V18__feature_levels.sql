@@ -33,14 +33,16 @@ $$;
 CREATE TRIGGER require_declared_features BEFORE INSERT OR UPDATE OF broker_epoch ON rowlock.node
 FOR EACH ROW EXECUTE FUNCTION rowlock.require_declared_features();
 
-CREATE VIEW rowlock.v_features AS
+-- Every view on rowlock.entry needs security_barrier. Otherwise a caller's condition could run on the rows of other kinds,
+-- and show their secrets in an error message.
+CREATE VIEW rowlock.v_features WITH (security_barrier) AS
 SELECT key[1] AS feature, value[1]::integer AS level, changed_at
 FROM rowlock.entry
 WHERE kind = 'feature'
 ORDER BY 1;
 COMMENT ON VIEW rowlock.v_features IS 'The finalized level of each feature that is on';
 
-CREATE VIEW rowlock.v_node_features AS
+CREATE VIEW rowlock.v_node_features WITH (security_barrier) AS
 SELECT n.node_id, n.state, lower(coalesce(e.value[2], 'auto')) AS feature_upgrade, coalesce(e.value[3:], '{}') AS supported
 FROM rowlock.node AS n
 LEFT JOIN rowlock.entry AS e ON e.kind = 'node-features' AND e.key = ARRAY[n.node_id::text] AND e.value[1] = n.broker_epoch::text

@@ -1,5 +1,5 @@
 -- Each part of an entity is stored as '' (absent), '*' (the default) or '=' and a name.
-CREATE VIEW rowlock.v_quotas AS
+CREATE VIEW rowlock.v_quotas WITH (security_barrier) AS
 SELECT
     CASE key[1] WHEN '' THEN NULL WHEN '*' THEN '<default>' ELSE substr(key[1], 2) END AS user_name,
     CASE key[2] WHEN '' THEN NULL WHEN '*' THEN '<default>' ELSE substr(key[2], 2) END AS client_id,

@@ -190,6 +190,7 @@ public final class MetadataCache {
         }
         MetadataDelta delta = response.withWholeTopics(previous);
         MetadataImage next = previous.apply(delta);
+        next.entries().decodeKindsUsedIn(previous.entries());
         synchronized (publishLock) {
             image = next;
             for (Listener listener : listeners) {

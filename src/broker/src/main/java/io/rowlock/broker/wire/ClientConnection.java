@@ -56,6 +56,8 @@ final class ClientConnection implements RequestHandler {
     private final ApiTable apis;
     private final RequestMetrics metrics;
     private final BoundedLog log;
+    private final PendingLogins pendingLogins;
+    private final Runnable close;
     /** Null if the listener does not use SASL. */
     private final @Nullable SaslSession sasl;
     /** Null on a client listener. */
@@ -77,6 +79,7 @@ final class ClientConnection implements RequestHandler {
             ListenerSecurity security,
             @Nullable Authenticator authenticator,
             @Nullable QuotaManager quotas,
+            PendingLogins pendingLogins,
             ApiTable apis,
             RequestMetrics metrics,
             BoundedLog log) {
@@ -87,17 +90,25 @@ final class ClientConnection implements RequestHandler {
         this.apis = apis;
         this.metrics = metrics;
         this.log = log;
+        this.pendingLogins = pendingLogins;
+        this.close = connection::close;
         this.peer = kind == ListenerKind.PEER
                 ? new PeerSession(
                         connection,
                         Objects.requireNonNull(authenticator).peers(),
-                        authenticator.settings().timeout())
+                        authenticator.settings().timeout(),
+                        () -> pendingLogins.remove(close))
                 : null;
         this.throttle = quotas == null ? null : new ConnectionThrottle(connection, quotas);
         this.sasl = security.protocol().usesSasl()
                 ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
                 : null;
         this.authorizer = apis.authorizer().forConnection(connection.remoteAddress());
+        if (sasl != null
+                || (peer != null
+                        && Objects.requireNonNull(authenticator).peers().isRequired())) {
+            pendingLogins.add(close);
+        }
     }
 
     @Override
@@ -180,6 +191,7 @@ final class ClientConnection implements RequestHandler {
     @Override
     public void closed() {
         closed = true;
+        pendingLogins.remove(close);
         if (throttle != null) {
             throttle.closed();
         }
@@ -219,6 +231,9 @@ final class ClientConnection implements RequestHandler {
     /** Sets the principal of all later requests. */
     void authenticated(Principal identity) {
         principal = identity;
+        if (sasl != null) {
+            pendingLogins.remove(close);
+        }
     }
 
     <T> T attachment(Class<T> type, Supplier<T> create) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An address at which this node serves the Kafka protocol. Thread-safe. */
 public final class KafkaListener {
     private final TcpServer server;
+    private final PendingLogins pendingLogins;
 
     /**
      * @param name as in the configuration, such as {@code client}
@@ -36,9 +37,12 @@ public final class KafkaListener {
             ApiTable apis,
             RequestMetrics metrics,
             AuditLog audit) {
+        PendingLogins pending =
+                new PendingLogins(kind == ListenerKind.PEER ? PendingLogins.MAX_PEERS : PendingLogins.MAX_CLIENTS);
+        this.pendingLogins = pending;
         this.server = new TcpServer(vertx, settings, shared, security.tls(), connection -> {
             ClientConnection client = new ClientConnection(
-                    connection, name, kind, security, authenticator, quotas, apis, metrics, shared.log());
+                    connection, name, kind, security, authenticator, quotas, pending, apis, metrics, shared.log());
             return security.tls() == null ? client : new TlsAuthentication(connection, client, kind, audit);
         });
     }
@@ -54,6 +58,11 @@ public final class KafkaListener {
     /** How many connections are open. */
     public int connections() {
         return server.connections();
+    }
+
+    /** The open connections, without those that still have to authenticate. */
+    public int admittedConnections() {
+        return Math.max(0, connections() - pendingLogins.size());
     }
 
     /** See {@link TcpServer#closeConnections}. */

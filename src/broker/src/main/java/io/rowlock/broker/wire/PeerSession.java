@@ -48,10 +48,13 @@ final class PeerSession {
     private final PeerAuthenticator authenticator;
     private final PeerLogin login;
     private final Duration timeout;
+    private final Runnable onAuthenticated;
     private Scheduler.Timer deadline;
     private boolean failed;
 
-    PeerSession(ServerConnection connection, PeerAuthenticator authenticator, Duration timeout) {
+    PeerSession(
+            ServerConnection connection, PeerAuthenticator authenticator, Duration timeout, Runnable onAuthenticated) {
+        this.onAuthenticated = onAuthenticated;
         this.connection = connection;
         this.authenticator = authenticator;
         this.login = new PeerLogin(authenticator);
@@ -106,6 +109,7 @@ final class PeerSession {
         if (login.isComplete()) {
             deadline.cancel();
             connection.limitFrames(Integer.MAX_VALUE);
+            onAuthenticated.run();
         }
         exchange.respond(new Reply(version, correlationId, response));
         if (failed) {

@@ -144,7 +144,7 @@ final class SaslSession {
             state = State.LOGGING_IN;
             mechanism = chosen;
             rawTokens = raw;
-            login = authenticator.start(chosen);
+            login = authenticator.start(chosen, logins > 0);
             if (chosen == SaslMechanism.OAUTHBEARER) {
                 connection.limitFrames(settings.maxReceiveBytes());
             }

@@ -72,6 +72,20 @@ class PostgresLeadershipTest extends FeatureLevelsContract {
         }
     }
 
+    @Test
+    void noViewLetsACallersConditionSeeOtherEntries() throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            assertThat(new Sql(connection).list("""
+                    SELECT coalesce('security_barrier=true' = ANY (c.reloptions), false)
+                    FROM information_schema.view_table_usage AS u
+                    JOIN pg_class AS c ON c.oid = ('rowlock.' || u.view_name)::regclass
+                    WHERE u.table_schema = 'rowlock' AND u.table_name = 'entry'
+                    """, row -> row.getBoolean(1)))
+                    .isNotEmpty()
+                    .containsOnly(true);
+        }
+    }
+
     @Override
     public MetadataStore store() {
         return store;

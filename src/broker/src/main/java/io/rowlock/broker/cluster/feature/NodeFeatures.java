@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.feature;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import java.util.ArrayList;
@@ -49,6 +50,16 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
             levels.put(nameAndLevel[0], Integer.valueOf(nameAndLevel[1]));
         }
         return new NodeFeatures(new FeatureLevels(levels), FeatureUpgrade.valueOf(value.get(1)));
+    }
+
+    /** Whether {@code entries} has a registration that was made after those in {@code other}, or of a node that it lacks. */
+    public static boolean hasLaterRegistration(MetadataEntries entries, MetadataEntries other) {
+        return entries.get(DECLARED).entrySet().stream().anyMatch(row -> {
+            List<String> known = other.get(DECLARED).get(row.getKey());
+            return known == null
+                    || Long.parseLong(known.get(0))
+                            < Long.parseLong(row.getValue().get(0));
+        });
     }
 
     List<String> encode(long brokerEpoch) {

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.image;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,6 +21,7 @@ public final class MetadataEntries {
     private static final class Table {
         final Map<List<String>, List<String>> rows;
         volatile @Nullable Object decoded;
+        volatile @Nullable EntryKind<?> decodedAs;
 
         Table(Map<List<String>, List<String>> rows) {
             this.rows = Map.copyOf(rows);
@@ -50,8 +52,17 @@ public final class MetadataEntries {
         if (decoded == null) {
             decoded = kind.decoder().apply(table.rows);
             table.decoded = decoded;
+            table.decodedAs = kind;
         }
         return (T) decoded;
+    }
+
+    /** Decodes the kinds that were read from {@code earlier}, so that their readers do not have to do it on an event loop. */
+    public void decodeKindsUsedIn(MetadataEntries earlier) {
+        earlier.tables.values().stream()
+                .map(table -> table.decodedAs)
+                .filter(Objects::nonNull)
+                .forEach(kind -> get(kind));
     }
 
     /** The names of the kinds, in order. In a delta, a kind whose last entry was removed is listed too. */

@@ -80,7 +80,9 @@ final class EntryRestoreRules {
                 && seen.version() < current.version() + RollbackCheck.MARGIN;
         boolean wins = !otherBranch && knownVersion >= current.version();
         boolean bothChanged = !wins && (otherBranch || current.version() >= seen.version());
-        boolean verifies = wins || (hasSameRights() && !RestoredRights.areInDoubt(stored));
+        // A node that did not notice the restore may have served changes of rights, which the image now overwrites.
+        boolean usedSinceRestore = NodeFeatures.hasLaterRegistration(stored, known);
+        boolean verifies = (wins && !usedSinceRestore) || (hasSameRights() && !RestoredRights.areInDoubt(stored));
         MetadataEntries next = wins ? known : stored;
         RestoredRights state = new RestoredRights(
                 seen.version(),

@@ -88,6 +88,8 @@ final class RegistrationRules {
         Nodes nodes = tx.read().nodes();
         NodeInfo node = nodes.node(id);
         if (node == null) {
+            // A rebuild retains the declaration of a node that it does not register.
+            AuthenticatingNodes.declare(tx.entries(), id, false);
             return UnregisterResult.NOT_REGISTERED;
         }
         if (node.isServing()) {

@@ -27,8 +27,9 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
      * The quota that applies to a client.
      *
      * @param group the clients that share it: the client's own names, for the parts that the quota's entity has
+     * @param chosenByClient whether a client can start any number of groups, with new client ids or addresses
      */
-    record Limit(QuotaEntity group, QuotaKey key, double value) {}
+    record Limit(QuotaEntity group, QuotaKey key, double value, boolean chosenByClient) {}
 
     /** @param values to set, after {@code removed} is removed */
     public record Alteration(QuotaEntity entity, Map<QuotaKey, Double> values, Set<QuotaKey> removed) {}
@@ -90,7 +91,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
                             userPart.equals(QuotaEntity.ABSENT) ? userPart : ownUser,
                             clientPart.equals(QuotaEntity.ABSENT) ? clientPart : ownClient,
                             QuotaEntity.ABSENT);
-                    return new Limit(group, key, value);
+                    return new Limit(group, key, value, clientPart.equals(QuotaEntity.DEFAULT));
                 }
             }
         }
@@ -102,10 +103,11 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
         QuotaKey key = QuotaKey.CONNECTION_CREATION_RATE;
         QuotaEntity own = QuotaEntity.of(Map.of(QuotaEntity.IP, QuotaEntity.part(QuotaEntity.canonicalIp(address))));
         Double value = value(own, key);
-        if (value == null) {
+        boolean byDefault = value == null;
+        if (byDefault) {
             value = value(QuotaEntity.of(Map.of(QuotaEntity.IP, QuotaEntity.DEFAULT)), key);
         }
-        return value == null ? null : new Limit(own, key, value);
+        return value == null ? null : new Limit(own, key, value, byDefault);
     }
 
     private @Nullable Double value(QuotaEntity entity, QuotaKey key) {

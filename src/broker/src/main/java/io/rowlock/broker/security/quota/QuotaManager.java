@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Enforces the client quotas on one node. As in Kafka, each node meters its own clients against the whole quota. Thread-safe. */
 public final class QuotaManager {
 
-    /** Clients choose their ids, so the buckets are bounded. Further groups share one bucket for each quota key. */
+    /** Clients choose their ids, so the buckets are bounded. Further groups of a default client id or address share one bucket for each key. */
     static final int MAX_BUCKETS = 100_000;
 
     /** Client ids that differ only after this many characters share a bucket. */
@@ -92,7 +92,7 @@ public final class QuotaManager {
             buckets.values().removeIf(idle -> idle.isFull(now));
         }
         return buckets.computeIfAbsent(
-                buckets.size() < MAX_BUCKETS ? id : new BucketId(OVERFLOW, limit.key()),
+                !limit.chosenByClient() || buckets.size() < MAX_BUCKETS ? id : new BucketId(OVERFLOW, limit.key()),
                 any -> new TokenBucket(limit.value(), limit.key().burstSeconds(), now));
     }
 

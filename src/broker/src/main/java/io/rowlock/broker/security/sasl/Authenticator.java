@@ -28,7 +28,11 @@ public final class Authenticator {
     private final SaslSettings settings;
     private final Supplier<MetadataImage> image;
     private final Clock clock;
-    private final LoginPool pool;
+    private final LoginPool firstLogins;
+
+    /** Has its own bound, so that a flood of new connections does not end established sessions. */
+    private final LoginPool reauthentications;
+
     private final Executor jwksFetches;
     private final AuditLog audit;
     /** By the values of the metric's labels. */
@@ -51,7 +55,8 @@ public final class Authenticator {
         this.settings = settings;
         this.image = image;
         this.clock = clock;
-        this.pool = new LoginPool(logins);
+        this.firstLogins = new LoginPool(logins);
+        this.reauthentications = new LoginPool(logins);
         this.jwksFetches = jwksFetches;
         this.audit = new AuditLog(clock);
         for (SaslMechanism mechanism : SaslMechanism.values()) {
@@ -70,7 +75,7 @@ public final class Authenticator {
         if (tokens == null && mechanisms.contains(SaslMechanism.OAUTHBEARER)) {
             settings.oauth().requireComplete();
             try {
-                tokens = new JwtValidator(settings.oauth(), clock, pool, jwksFetches);
+                tokens = new JwtValidator(settings.oauth(), clock, jwksFetches);
             } catch (NoClassDefFoundError e) {
                 throw new IllegalStateException("OAUTHBEARER needs org.bitbucket.b_c:jose4j on the class path", e);
             }
@@ -90,12 +95,14 @@ public final class Authenticator {
         return clock;
     }
 
-    public Login start(SaslMechanism mechanism) {
+    public Login start(SaslMechanism mechanism, boolean reauthentication) {
+        LoginPool pool = reauthentication ? reauthentications : firstLogins;
         return switch (mechanism) {
             case PLAIN -> new PlainLogin(image, pool);
             case SCRAM_SHA_256 -> new ScramLogin(ScramAlgorithm.SHA_256, image);
             case SCRAM_SHA_512 -> new ScramLogin(ScramAlgorithm.SHA_512, image);
-            case OAUTHBEARER -> new OAuthBearerLogin(Objects.requireNonNull(tokens)::validate);
+            case OAUTHBEARER ->
+                new OAuthBearerLogin(token -> Objects.requireNonNull(tokens).validate(token, pool));
         };
     }
 

@@ -43,7 +43,7 @@ final class JwksCache {
         this.fetcher = fetcher;
     }
 
-    /** Completes with the current keys. Fails if they lack {@code keyId} and the provider is unreachable. */
+    /** Completes with the current keys. Fails if they lack {@code keyId} and cannot be fetched now. */
     synchronized CompletionStage<List<JsonWebKey>> keysFor(@Nullable String keyId) {
         long now = clock.monotonicNanos();
         boolean known = has(keyId);
@@ -61,6 +61,11 @@ final class JwksCache {
             fetch = started;
             running = started;
             fetcher.execute(() -> fetch(started, routine));
+        }
+        if (fetch == null && !known && failure == null) {
+            // The key may be new. A rejection would be final, but the client retries after a disconnect.
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("the token's key is unknown, and the JWKS was fetched too recently"));
         }
         if (fetch == null || (known && failure != null)) {
             return current(keyId);

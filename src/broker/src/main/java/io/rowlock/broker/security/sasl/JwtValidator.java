@@ -39,13 +39,13 @@ final class JwtValidator {
 
     private final SaslSettings.OAuth settings;
     private final Clock clock;
-    private final LoginPool pool;
+
     private final JwksCache jwks;
 
-    JwtValidator(SaslSettings.OAuth settings, Clock clock, LoginPool pool, Executor fetcher) {
+    JwtValidator(SaslSettings.OAuth settings, Clock clock, Executor fetcher) {
         this.settings = settings;
         this.clock = clock;
-        this.pool = pool;
+
         this.jwks = new JwksCache(
                 new JwksEndpoint(Objects.requireNonNull(settings.jwksUrl()), clock), settings, clock, fetcher);
     }
@@ -54,9 +54,9 @@ final class JwtValidator {
     private record Unverified(
             JsonWebSignature jws, @Nullable String keyId) {}
 
-    CompletionStage<LoginStep> validate(String token) {
+    CompletionStage<LoginStep> validate(String token, LoginPool pool) {
         return pool.submit(() -> parse(token))
-                .thenCompose(parsed -> parsed.map(this::verifyWithJwks)
+                .thenCompose(parsed -> parsed.map(unverified -> verifyWithJwks(unverified, pool))
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 Failure.of(null, "the token is not a JWT with an RSA, EC or EdDSA signature"))));
     }
@@ -73,7 +73,7 @@ final class JwtValidator {
         }
     }
 
-    private CompletionStage<LoginStep> verifyWithJwks(Unverified token) {
+    private CompletionStage<LoginStep> verifyWithJwks(Unverified token, LoginPool pool) {
         return jwks.keysFor(token.keyId()).thenCompose(keys -> pool.submit(() -> verify(token.jws(), keys)));
     }
 

@@ -116,6 +116,18 @@ public abstract class RestoredRightsContract<S extends MetadataStore & Leadershi
     }
 
     @Test
+    void overwritingChangesThatFollowedAnUnnoticedRestoreLocks() {
+        Node one = secured(1);
+        Runnable restore = backUp();
+        List.of("first", "second", "third", "revoked").forEach(right -> allowOnly(one, right));
+        one.follow();
+        restore.run();
+        allowOnly(secured(2), "later");
+
+        assertLocked(one, "revoked");
+    }
+
+    @Test
     void aCompleteImageEndsTheLock() {
         Node one = secured(1);
         Node two = secured(2);

@@ -60,7 +60,11 @@ class QuotaManagerTest {
             QuotaEntity group = new QuotaEntity(
                     entity.get(0).isEmpty() ? NONE : "=alice", entity.get(1).isEmpty() ? NONE : "=app", NONE);
             assertThat(ClientQuotas.of(cluster.image()).forClient(QuotaKey.PRODUCER_BYTE_RATE, "alice", "app"))
-                    .isEqualTo(new ClientQuotas.Limit(group, QuotaKey.PRODUCER_BYTE_RATE, value));
+                    .isEqualTo(new ClientQuotas.Limit(
+                            group,
+                            QuotaKey.PRODUCER_BYTE_RATE,
+                            value,
+                            entity.get(1).equals(ANY)));
         }
     }
 
@@ -118,6 +122,8 @@ class QuotaManagerTest {
         }
         assertThat(quotas.bucketCount()).isEqualTo(QuotaManager.MAX_BUCKETS + 1);
         assertThat(produce("alice", "one more", 100)).isPositive();
+        set(new QuotaEntity("=bob", NONE, NONE), QuotaKey.PRODUCER_BYTE_RATE, 1_000);
+        assertThat(produce("bob", "app", 100)).isZero();
         cluster.time.advance(Duration.ofMinutes(1));
         assertThat(produce("alice", "one more", 100)).isZero();
         assertThat(quotas.bucketCount()).isEqualTo(1);

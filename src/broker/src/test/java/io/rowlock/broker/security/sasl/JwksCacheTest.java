@@ -70,10 +70,13 @@ class JwksCacheTest implements Clock {
         for (int i = 0; i < 6000; i++) {
             time = time.plusMillis(10);
             CompletableFuture<String> result = lookUp("made-up-" + i);
-            for (; !fetches.isEmpty(); count++) {
+            if (fetches.isEmpty()) {
+                assertThat(result).isCompletedExceptionally();
+            } else {
                 fetches.remove().run();
+                count++;
+                assertThat(result).isCompletedWithValue("a");
             }
-            assertThat(result).isCompletedWithValue("a");
         }
         // 7 while the backoff doubles from 0.1 s to 6.4 s, then one every 10 s.
         assertThat(count).isEqualTo(11);

@@ -13,6 +13,7 @@ import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.wait.Wait;
 import java.io.EOFException;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -226,9 +227,18 @@ class OAuthBearerTest {
     void aNewKeyIsFetchedWhenATokenNamesIt() throws Exception {
         PublicJsonWebKey next = ecKey("second");
         String token = token(next, any -> {});
-        assertRejected(token, "no key of the JWKS");
+        Wait.until("the unknown key is rejected", () -> loginEndsWith(token, ErrorCode.SASL_AUTHENTICATION_FAILED));
         jwks = new JsonWebKeySet(key, next).toJson();
-        Wait.until("the new key is accepted", () -> login(token).errorCode() == 0);
+        Wait.until("the new key is accepted", () -> loginEndsWith(token, ErrorCode.NONE));
+    }
+
+    /** False after a disconnect too, which is the response while the backoff delays a fetch. */
+    private boolean loginEndsWith(String token, ErrorCode expected) throws Exception {
+        try {
+            return login(token).errorCode() == expected.code();
+        } catch (IOException disconnected) {
+            return false;
+        }
     }
 
     @Test
