@@ -8,6 +8,7 @@ import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.ports.Clock;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.groupingBy;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.ports.SecureBytes;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Base64;

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.ports.SecureBytes;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 

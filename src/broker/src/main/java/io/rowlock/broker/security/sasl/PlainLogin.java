@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.broker.security.sasl.LoginStep.Success;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;

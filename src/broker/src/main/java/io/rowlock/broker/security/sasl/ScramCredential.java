@@ -2,6 +2,7 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -34,8 +35,8 @@ public final class ScramCredential {
                 algorithm,
                 iterations,
                 salt,
-                algorithm.hash(algorithm.hmac(salted, "Client Key".getBytes(US_ASCII))),
-                algorithm.hmac(salted, "Server Key".getBytes(US_ASCII)));
+                algorithm.hash(algorithm.clientKey(salted)),
+                algorithm.serverKey(salted));
     }
 
     static ScramCredential ofPassword(ScramAlgorithm algorithm, int iterations, byte[] salt, byte[] password) {

@@ -8,6 +8,7 @@ import io.rowlock.broker.security.sasl.LoginStep.Challenge;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.broker.security.sasl.LoginStep.Success;
 import io.rowlock.ports.SecureBytes;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;

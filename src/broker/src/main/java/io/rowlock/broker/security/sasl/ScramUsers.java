@@ -2,6 +2,7 @@ package io.rowlock.broker.security.sasl;
 
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;

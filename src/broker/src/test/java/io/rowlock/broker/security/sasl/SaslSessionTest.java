@@ -13,6 +13,7 @@ import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import io.rowlock.protocol.message.SaslHandshakeRequest;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.wait.Wait;
 import java.io.DataOutputStream;

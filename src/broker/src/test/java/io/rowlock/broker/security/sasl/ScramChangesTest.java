@@ -10,6 +10,7 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
-package io.rowlock.broker.security.sasl;
+package io.rowlock.protocol.sasl;
 
-import io.rowlock.broker.security.SaslMechanism;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -10,16 +11,14 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** The hash functions of the SCRAM mechanisms (RFC 5802). */
 public enum ScramAlgorithm {
-    SHA_256(1, SaslMechanism.SCRAM_SHA_256, 256),
-    SHA_512(2, SaslMechanism.SCRAM_SHA_512, 512);
+    SHA_256(1, 256),
+    SHA_512(2, 512);
 
     private final byte code;
-    private final SaslMechanism mechanism;
     private final int bits;
 
-    ScramAlgorithm(int code, SaslMechanism mechanism, int bits) {
+    ScramAlgorithm(int code, int bits) {
         this.code = (byte) code;
-        this.mechanism = mechanism;
         this.bits = bits;
     }
 
@@ -33,14 +32,14 @@ public enum ScramAlgorithm {
     }
 
     public String mechanismName() {
-        return mechanism.mechanismName();
+        return "SCRAM-SHA-" + bits;
     }
 
-    int hashBytes() {
+    public int hashBytes() {
         return bits / Byte.SIZE;
     }
 
-    byte[] hash(byte[] data) {
+    public byte[] hash(byte[] data) {
         try {
             return MessageDigest.getInstance("SHA-" + bits).digest(data);
         } catch (GeneralSecurityException e) {
@@ -48,12 +47,12 @@ public enum ScramAlgorithm {
         }
     }
 
-    byte[] hmac(byte[] key, byte[] data) {
+    public byte[] hmac(byte[] key, byte[] data) {
         return mac(key).doFinal(data);
     }
 
     /** Derives the salted password with PBKDF2. Takes milliseconds, so it must not run on an event loop. */
-    byte[] saltedPassword(byte[] password, byte[] salt, int iterations) {
+    public byte[] saltedPassword(byte[] password, byte[] salt, int iterations) {
         Mac mac = mac(password);
         mac.update(salt);
         byte[] block = mac.doFinal(new byte[] {0, 0, 0, 1});
@@ -65,7 +64,15 @@ public enum ScramAlgorithm {
         return result;
     }
 
-    static void xorInto(byte[] target, byte[] other) {
+    public byte[] clientKey(byte[] saltedPassword) {
+        return hmac(saltedPassword, "Client Key".getBytes(US_ASCII));
+    }
+
+    public byte[] serverKey(byte[] saltedPassword) {
+        return hmac(saltedPassword, "Server Key".getBytes(US_ASCII));
+    }
+
+    public static void xorInto(byte[] target, byte[] other) {
         for (int i = 0; i < target.length; i++) {
             target[i] ^= other[i];
         }
