@@ -61,20 +61,31 @@ public final class RowlockClient {
     private final ConnectionPool connections;
     private final ClientMetadata cluster;
 
-    private RowlockClient(ClientConfig config, ClientLoop loop, PeerNetwork network) {
+    private RowlockClient(ClientConfig config, ClientLoop loop, PeerNetwork network, @Nullable SaslConfig sasl) {
         this.config = config;
         this.loop = loop;
-        this.connections = new ConnectionPool(config, network, loop);
+        this.connections = new ConnectionPool(config, network, sasl == null ? null : sasl.mechanism(), loop);
         this.cluster = new ClientMetadata(config, connections, loop);
     }
 
-    /** Creates a client. Close the client before closing {@code vertx}. */
+    /** Creates a client without TLS and SASL. Close the client before closing {@code vertx}. */
     public static RowlockClient create(Vertx vertx, ClientConfig config) {
+        return create(vertx, config, ClientSecurity.plaintext());
+    }
+
+    /**
+     * Creates a client. A rejected handshake or login fails its operations with an {@link AuthenticationException}.
+     * Close the client before closing {@code vertx}.
+     *
+     * @throws IllegalArgumentException if the JVM does not support the TLS settings
+     */
+    public static RowlockClient create(Vertx vertx, ClientConfig config, ClientSecurity security) {
+        TlsConfig tls = security.tls();
         for (String server : config.bootstrapServers()) {
-            if (BrokerAddress.hasSecureProtocolPrefix(server)) {
+            if (tls == null && security.sasl() == null && BrokerAddress.hasSecureProtocolPrefix(server)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "Client {0} connects to {1} without TLS or SASL: it supports only PLAINTEXT",
+                        "Client {0} connects to {1} without TLS or SASL: the prefix does not select the security protocol",
                         config.clientId(),
                         server);
             }
@@ -88,7 +99,8 @@ public final class RowlockClient {
                 new EventLoopScheduler(eventLoop),
                 clock,
                 new SystemRandom());
-        return new RowlockClient(config, loop, new TcpPeerNetwork(vertx, resources(clock), config.clientId()));
+        TcpPeerNetwork tcp = new TcpPeerNetwork(vertx, resources(clock), config.clientId());
+        return new RowlockClient(config, loop, tls == null ? tcp : tcp.withTls(tls.toClientTls()), security.sasl());
     }
 
     private static Object run(Runnable task) {
@@ -163,6 +175,11 @@ public final class RowlockClient {
         @Override
         public ClientException failure(String message, @Nullable Throwable cause) {
             return new ClientException(message, cause);
+        }
+
+        @Override
+        public AuthenticationException authenticationFailed(String message, @Nullable Throwable cause) {
+            return new AuthenticationException(message, cause);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.rowlock.client.internal;
 
 import io.rowlock.client.Assignor;
+import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.CorruptRecordException;
 import io.rowlock.client.IncomingRecord;
@@ -50,6 +51,8 @@ public abstract class ApiAccess {
     }
 
     public abstract ClientException failure(String message, @Nullable Throwable cause);
+
+    public abstract AuthenticationException authenticationFailed(String message, @Nullable Throwable cause);
 
     public abstract RefusedException refused(ErrorCode error, String message);
 

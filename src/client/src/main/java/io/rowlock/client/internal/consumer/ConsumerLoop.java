@@ -20,6 +20,7 @@ import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,7 +50,10 @@ public final class ConsumerLoop {
     private final ConnectionTag groupTag = new ConnectionTag();
     private final ConnectionTag joinTag = new ConnectionTag();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private final Runnable metadataChanged = this::wake;
+    private final Runnable metadataChanged = this::handleMetadata;
+    /** The topics that the subscription names. A pattern matches only topics that the user may describe. */
+    private final Set<String> namedTopics;
+
     private volatile @Nullable Thread delivering;
     private @Nullable RecordSubscription<?> delivery;
     private boolean runScheduled;
@@ -64,6 +68,7 @@ public final class ConsumerLoop {
             ClientLoop loop) {
         this.config = config;
         this.cluster = cluster;
+        this.namedTopics = subscription instanceof Subscription.Topics topics ? topics.names() : Set.of();
         this.loop = loop;
         this.queue = new RecordQueue(loop, this::wake, this::handleUnreadable);
         this.responses = new FetchResponseHandler(
@@ -139,10 +144,26 @@ public final class ConsumerLoop {
                 begun.complete();
             } else {
                 cluster.addListener(metadataChanged);
+                if (namedTopics.stream().anyMatch(topic -> cluster.accessFailure(topic) != null)) {
+                    cluster.refresh();
+                }
                 membership.start();
                 wake();
             }
         });
+    }
+
+    /** Fails the stream if the refresh was denied, because the consumer would otherwise wait forever. */
+    private void handleMetadata() {
+        ClientException denied = namedTopics.stream()
+                .map(cluster::accessFailure)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(cluster.authenticationFailure());
+        if (denied != null && !closing) {
+            fail(denied);
+        }
+        wake();
     }
 
     /** Schedules {@link #runOnce} behind the tasks queued on the loop. A direct call could re-enter the subscriber. */

@@ -2,7 +2,9 @@ package io.rowlock.client.internal.metadata;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.ClientConfig;
+import io.rowlock.client.ClientException;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
@@ -143,6 +145,19 @@ public final class ClientMetadata {
     /** Returns the failure of the last refresh, or null if a broker responded. */
     public @Nullable Throwable lastFailure() {
         return lastFailure;
+    }
+
+    /** Returns the rejected handshake or login that failed the last refresh, or null. Refreshes continue with backoff. */
+    public @Nullable AuthenticationException authenticationFailure() {
+        return lastFailure instanceof AuthenticationException rejection ? rejection : null;
+    }
+
+    /** Returns why the last refresh was denied access to the cluster or to the topic, or null. */
+    public @Nullable ClientException accessFailure(String topic) {
+        ErrorCode denied = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+        return lastFailure == null && error(topic) == denied
+                ? ApiAccess.get().refused(denied, "topic " + topic + ": " + denied + ", " + denied.defaultMessage())
+                : authenticationFailure();
     }
 
     /** Returns a partition's leader. Its id is {@link Leader#NO_LEADER} while it is unknown. */

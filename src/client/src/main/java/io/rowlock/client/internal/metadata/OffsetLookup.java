@@ -55,6 +55,14 @@ public final class OffsetLookup {
      * @param timestamps milliseconds, {@link #LATEST} or {@link #EARLIEST}
      */
     CompletionStage<Map<TopicPartition, LogPosition>> listOffsets(Map<TopicPartition, Long> timestamps) {
+        for (TopicPartition partition : timestamps.keySet()) {
+            ClientException denied = cluster.accessFailure(partition.topic());
+            if (denied != null) {
+                // A later lookup may succeed, for example after a permission is granted.
+                cluster.refresh();
+                return CompletableFuture.failedFuture(denied);
+            }
+        }
         Map<Integer, Map<String, ListOffsetsTopic>> byLeader = new HashMap<>();
         timestamps.forEach((partition, timestamp) -> {
             Leader leader = cluster.leader(partition);

@@ -4,6 +4,8 @@ import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.security.Mechanism;
+import io.rowlock.client.internal.security.SaslSession;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.ports.Backoff;
@@ -31,12 +33,13 @@ public final class BrokerConnection {
     private static final String SOFTWARE_NAME = "rowlock-client";
     private static final String SOFTWARE_VERSION = "0.1";
 
-    /** An open connection and the API versions of its broker. */
-    private record Open(PeerConnection connection, BrokerApiVersions versions) {}
+    /** An open connection, the API versions of its broker, and its session if it uses SASL. */
+    private record Open(PeerConnection connection, BrokerApiVersions versions, @Nullable SaslSession session) {}
 
     private final BrokerAddress address;
     private final ClientConfig config;
     private final PeerNetwork network;
+    private final @Nullable Mechanism sasl;
     private final ClientLoop loop;
     private final Backoff backoff;
     private final AtomicInteger openCount;
@@ -56,6 +59,7 @@ public final class BrokerConnection {
             BrokerAddress address,
             ClientConfig config,
             PeerNetwork network,
+            @Nullable Mechanism sasl,
             ClientLoop loop,
             AtomicInteger openCount,
             Set<BrokerAddress> failing,
@@ -64,6 +68,7 @@ public final class BrokerConnection {
         this.address = address;
         this.config = config;
         this.network = network;
+        this.sasl = sasl;
         this.loop = loop;
         this.openCount = openCount;
         this.failing = failing;
@@ -96,8 +101,11 @@ public final class BrokerConnection {
             ClientApi api, ApiMessage request, Class<R> type, Duration limit) {
         return ensureOpen().thenCompose(broker -> {
             short version = broker.versions().latestUsableVersion(api);
-            return loop.onLoop(broker.connection().send(api.key(), version, request, limit))
-                    .thenApply(type::cast);
+            SaslSession session = broker.session();
+            CompletionStage<ApiMessage> response = session == null
+                    ? broker.connection().send(api.key(), version, request, limit)
+                    : session.ready().thenCompose(ready -> broker.connection().send(api.key(), version, request, limit));
+            return loop.onLoop(response).thenApply(type::cast);
         });
     }
 
@@ -120,9 +128,11 @@ public final class BrokerConnection {
         outages.connecting();
         CompletionStage<Open> attempt = loop.onLoop(
                         network.connect(address.host(), address.port(), config.connectTimeout()))
-                .thenCompose(this::negotiateVersions);
-        ClientLoop.whenDone(attempt, (opened, failure) -> {
-            if (failure != null) {
+                .thenCompose(this::negotiateVersions)
+                .thenCompose(BrokerConnection::logIn);
+        ClientLoop.whenDone(attempt, (opened, thrown) -> {
+            if (thrown != null) {
+                Throwable failure = TlsRejections.translate(thrown, address);
                 failures++;
                 failing.add(address);
                 outages.failed(failure, failing.containsAll(BrokerAddress.bootstrap(config)));
@@ -154,8 +164,18 @@ public final class BrokerConnection {
                                 .failure(address + " rejected the ApiVersions request: "
                                         + ErrorCode.forCode(versions.errorCode()));
                     }
-                    return new Open(connection, new BrokerApiVersions(address, versions));
+                    SaslSession session = sasl == null
+                            ? null
+                            : new SaslSession(sasl, connection, address.toString(), config.requestTimeout(), loop);
+                    return new Open(connection, new BrokerApiVersions(address, versions), session);
                 });
+    }
+
+    private static CompletionStage<Open> logIn(Open opened) {
+        SaslSession session = opened.session();
+        return session == null
+                ? CompletableFuture.completedFuture(opened)
+                : session.ready().thenApply(ready -> opened);
     }
 
     private void trackUntilClosed(Open opened, CompletableFuture<Open> as) {

@@ -2,6 +2,7 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.security.Mechanism;
 import io.rowlock.net.peer.PeerNetwork;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds one connection per address and tag. Confined to the client's event loop, except for {@link #hasOpenConnection}.
@@ -19,6 +21,7 @@ public final class ConnectionPool {
 
     private final ClientConfig config;
     private final PeerNetwork network;
+    private final @Nullable Mechanism sasl;
     private final ClientLoop loop;
     private final Map<Key, BrokerConnection> all = new HashMap<>();
     private final AtomicInteger open = new AtomicInteger();
@@ -29,6 +32,12 @@ public final class ConnectionPool {
     private boolean closed;
 
     public ConnectionPool(ClientConfig config, PeerNetwork network, ClientLoop loop) {
+        this(config, network, null, loop);
+    }
+
+    /** @param sasl null for connections without a login */
+    public ConnectionPool(ClientConfig config, PeerNetwork network, @Nullable Mechanism sasl, ClientLoop loop) {
+        this.sasl = sasl;
         this.config = config;
         this.network = network;
         this.loop = loop;
@@ -43,7 +52,7 @@ public final class ConnectionPool {
     public BrokerConnection get(BrokerAddress address, ConnectionTag tag) {
         return all.computeIfAbsent(new Key(address, tag), any -> {
             BrokerConnection connection = new BrokerConnection(
-                    address, config, network, loop, open, failing, outages, () -> disconnectListener.run());
+                    address, config, network, sasl, loop, open, failing, outages, () -> disconnectListener.run());
             if (closed) {
                 connection.close();
             }

@@ -83,7 +83,7 @@ final class OutageLog {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "Client {0} cannot reach any broker of bootstrap.servers={1} ({2}). It keeps trying. Check that a"
-                        + " broker runs there and accepts PLAINTEXT connections",
+                        + " broker runs there, and that the client''s security settings match its listener",
                 config.clientId(),
                 String.join(",", config.bootstrapServers()),
                 reason);

@@ -1,5 +1,6 @@
 package io.rowlock.client.internal.producer;
 
+import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.internal.ApiAccess;
@@ -51,10 +52,14 @@ final class ProducerIdManager {
         return current;
     }
 
-    /** Returns the error with which the cluster denied an id, or null. */
+    /** Returns the error with which the cluster denied an id, or null. A failed login is returned once, and then tried again. */
     @Nullable
-    ClientException fatalError() {
-        return fatalError;
+    ClientException takeError() {
+        ClientException error = fatalError;
+        if (error instanceof AuthenticationException) {
+            fatalError = null;
+        }
+        return error;
     }
 
     /** Stops using {@code spent} for new batches, because the outcome of its last batch is unknown. */
@@ -78,7 +83,12 @@ final class ProducerIdManager {
                 broker.send(ClientApi.INIT_PRODUCER_ID, request, InitProducerIdResponse.class, config.requestTimeout()),
                 (response, failure) -> {
                     ErrorCode error = failure == null ? ErrorCode.forCode(response.errorCode()) : ErrorCode.NONE;
-                    if (failure != null || error.isRetriable()) {
+                    if (failure instanceof AuthenticationException rejection) {
+                        requestInFlight = false;
+                        fatalError = rejection;
+                        cluster.avoid(broker);
+                        onChange.run();
+                    } else if (failure != null || error.isRetriable()) {
                         failures++;
                         cluster.avoid(broker);
                         loop.schedule(backoff.pause(failures, loop.random()), this::requestProducerId);

@@ -61,7 +61,10 @@ final class RecordRouter {
             cluster.createIfMissing(topic);
             TopicLeaders view = cluster.topic(topic);
             ErrorCode error = cluster.error(topic);
-            if (view != null && !view.partitions().isEmpty()) {
+            ClientException rejectedLogin = cluster.authenticationFailure();
+            if (rejectedLogin != null) {
+                reject.accept(List.copyOf(take(topic)), rejectedLogin);
+            } else if (view != null && !view.partitions().isEmpty()) {
                 route(topic, view);
             } else if (error != null && !error.isRetriable()) {
                 // Later records may succeed, for example after a permission is granted.

@@ -116,9 +116,14 @@ public final class Sender {
             return;
         }
         router.route();
-        ClientException rejection = ids.fatalError();
+        ClientException rejection = ids.takeError();
+        if (rejection == null) {
+            rejection = cluster.authenticationFailure();
+        }
         if (rejection != null) {
-            router.queues().forEach(queue -> responses.failAll(queue, rejection));
+            for (PartitionQueue queue : router.queues()) {
+                responses.failAll(queue, rejection);
+            }
         } else if (!isIdempotent() || ids.current() != null) {
             sendReadyBatches();
         }

@@ -1,0 +1,141 @@
+package io.rowlock.client.internal.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.client.internal.ApiAccess;
+import io.rowlock.client.internal.RetriableClientException;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.security.cert.CertificateException;
+import java.util.Base64;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches and caches tokens with OAuth's client credentials grant (RFC 6749, section 4.4). Concurrent logins share one
+ * request. Redirects are not followed, because they would pass the secret on.
+ */
+public final class ClientCredentialsFlow implements OAuthBearerMechanism.Tokens {
+
+    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int RESPONSE_BYTES_MAX = 1 << 20;
+    /** Less than the share at which a session is renewed, so that the renewal gets a new token. */
+    private static final int REUSE_PERCENT = 80;
+
+    private final URI endpoint;
+    private final String authorization;
+    private final String form;
+    private final Supplier<SSLContext> tls;
+    private @Nullable String cached;
+    private long staleAtNanos;
+
+    public ClientCredentialsFlow(
+            URI endpoint, String clientId, String clientSecret, @Nullable String scope, Supplier<SSLContext> tls) {
+        if (!String.valueOf(endpoint.getScheme()).matches("https?")
+                || endpoint.getHost() == null
+                || endpoint.getUserInfo() != null) {
+            throw new IllegalArgumentException("the token endpoint must be an http or https URL without credentials");
+        }
+        this.endpoint = endpoint;
+        String credentials = URLEncoder.encode(clientId, UTF_8) + ":" + URLEncoder.encode(clientSecret, UTF_8);
+        this.authorization = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
+        this.form = "grant_type=client_credentials" + (scope == null ? "" : "&scope=" + URLEncoder.encode(scope, UTF_8));
+        this.tls = tls;
+    }
+
+    @Override
+    public synchronized String get() {
+        long now = System.nanoTime();
+        if (cached != null && now - staleAtNanos < 0) {
+            return cached;
+        }
+        JsonObject response = request();
+        if (!(response.getValue("access_token") instanceof String token)) {
+            throw ApiAccess.get().authenticationFailed(describe("sent no JSON with an access_token"), null);
+        }
+        String seconds = String.valueOf(response.getValue("expires_in"));
+        long lifetimeNanos = seconds.matches("\\d{1,9}") ? TimeUnit.SECONDS.toNanos(Long.parseLong(seconds)) : 0;
+        staleAtNanos = now + lifetimeNanos / 100 * REUSE_PERCENT;
+        cached = token;
+        return token;
+    }
+
+    @Override
+    public synchronized void discard(String token) {
+        if (token.equals(cached)) {
+            cached = null;
+        }
+    }
+
+    private JsonObject request() {
+        try {
+            HttpURLConnection http = (HttpURLConnection) endpoint.toURL().openConnection();
+            try {
+                post(http);
+                return read(http);
+            } finally {
+                http.disconnect();
+            }
+        } catch (IOException e) {
+            if (e.getCause() instanceof CertificateException) {
+                throw ApiAccess.get().authenticationFailed(describe("is not trusted: " + e.getMessage()), e);
+            }
+            throw new RetriableClientException(describe("is unreachable: " + e), e);
+        }
+    }
+
+    private void post(HttpURLConnection http) throws IOException {
+        if (http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls.get().getSocketFactory());
+        }
+        http.setConnectTimeout(TIMEOUT_MILLIS);
+        http.setReadTimeout(TIMEOUT_MILLIS);
+        http.setInstanceFollowRedirects(false);
+        http.setRequestProperty("Authorization", authorization);
+        http.setRequestProperty("Accept", "application/json");
+        http.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
+        http.setDoOutput(true);
+        try (OutputStream body = http.getOutputStream()) {
+            body.write(form.getBytes(UTF_8));
+        }
+    }
+
+    private JsonObject read(HttpURLConnection http) throws IOException {
+        int status = http.getResponseCode();
+        if (status == HttpURLConnection.HTTP_OK) {
+            return parse(http.getInputStream());
+        }
+        if (status >= 500 || status == 408 || status == 429) {
+            throw new RetriableClientException(describe("responded with status " + status), null);
+        }
+        // Only the error code is quoted. The rest of the response could repeat the request.
+        String code = parse(http.getErrorStream()).getValue("error") instanceof String error
+                        && error.matches("[a-z_]{1,40}")
+                ? " (" + error + ")"
+                : "";
+        throw ApiAccess.get().authenticationFailed(describe("rejected the request with status " + status + code), null);
+    }
+
+    /** Returns an empty object unless the body is a JSON object. */
+    private static JsonObject parse(@Nullable InputStream body) throws IOException {
+        try (body) {
+            return body == null ? new JsonObject() : new JsonObject(Buffer.buffer(body.readNBytes(RESPONSE_BYTES_MAX)));
+        } catch (DecodeException mayQuoteTheToken) {
+            return new JsonObject();
+        }
+    }
+
+    private String describe(String problem) {
+        return "the token endpoint at " + endpoint.getAuthority() + " " + problem;
+    }
+}
