@@ -7,8 +7,11 @@ import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.TcpPeerNetwork;
@@ -22,6 +25,7 @@ import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Assembles and runs the broker of a single-node cluster, with in-memory metadata and group stores. */
 final class BrokerRuntime implements AutoCloseable {
 
-    /** Loopback only, because there is no authentication. */
+    /** Loopback only, because authentication is off by default. */
     static final String HOST = "127.0.0.1";
 
     static final int NODE_ID = 1;
@@ -52,12 +56,20 @@ final class BrokerRuntime implements AutoCloseable {
     /** Shared by all admin connections. Each network keeps its own buffers until the event loops stop. */
     private final TcpPeerNetwork network = new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "rowlock-embedded");
 
+    private final BrokerSecurity security;
     private final int port;
+    /** Null if the client listener is not secured. */
+    private final @Nullable AdminListener admin;
 
-    private BrokerRuntime(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings) throws Exception {
+    private BrokerRuntime(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security) throws Exception {
+        this.security = security;
         parts.add(() -> Blocking.await("Stopping the event loops", vertx.close().toCompletionStage()));
         try {
             port = wantedPort == 0 ? FreePort.find(HOST, random) : wantedPort;
+            ListenerSecurity listener = security.listener();
+            admin = listener.protocol() == SecurityProtocol.PLAINTEXT
+                    ? null
+                    : new AdminListener(freePortOtherThan(port), listener.authenticates());
             serve(
                     dataDirectory == null
                             ? new TemporaryStorage(clock, random)
@@ -69,15 +81,20 @@ final class BrokerRuntime implements AutoCloseable {
         }
     }
 
+    private int freePortOtherThan(int taken) throws IOException {
+        int found = FreePort.find(HOST, random);
+        return found == taken ? freePortOtherThan(taken) : found;
+    }
+
     /**
      * Starts the broker, and blocks until it serves clients.
      *
      * @param wantedPort 0 for any free port
      * @param dataDirectory null for temporary data
      */
-    static BrokerRuntime start(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings) {
+    static BrokerRuntime start(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security) {
         try {
-            return new BrokerRuntime(wantedPort, dataDirectory, settings);
+            return new BrokerRuntime(wantedPort, dataDirectory, settings, security);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EmbeddedBrokerException("The start of the broker was interrupted", e);
@@ -107,6 +124,10 @@ final class BrokerRuntime implements AutoCloseable {
         storage.persistChangesOf(metadata);
         metadata.start();
         parts.add(metadata::close);
+        if (admin != null && security.listener().authenticates()) {
+            admin.storeUser(store);
+            Blocking.await("Loading the users and ACLs", metadata.awaitVersion(security.store(store)));
+        }
 
         RunningBroker broker = RunningBroker.start(
                 new Broker.Config(NODE_ID, Durability.ASYNC, 0, settings, EVENT_LOOPS),
@@ -118,13 +139,24 @@ final class BrokerRuntime implements AutoCloseable {
                         membership,
                         metadata),
                 List.of(),
-                List.of(new RunningBroker.Address(LISTENER, HOST, port)));
+                listeners());
         parts.add(broker::stop);
     }
 
+    private List<RunningBroker.Address> listeners() {
+        RunningBroker.Address client = new RunningBroker.Address(LISTENER, HOST, port, security.listener());
+        return admin == null
+                ? List.of(client)
+                : List.of(client, new RunningBroker.Address(AdminListener.NAME, HOST, admin.port(), admin.security()));
+    }
+
     private NodeRegistration registration(LogDirectory directory) {
-        return new NodeRegistration(
-                NODE_ID, directory.id(), null, Map.of(LISTENER, new Endpoint(HOST, port, "PLAINTEXT")), LEASE);
+        Map<String, Endpoint> endpoints = new HashMap<>();
+        for (RunningBroker.Address each : listeners()) {
+            endpoints.put(each.name(), new Endpoint(HOST, each.port(), each.security().protocol().name()));
+        }
+        return new NodeRegistration(NODE_ID, directory.id(), null, endpoints, LEASE)
+                .with(new NodeSecurity(security.listener().authenticates(), null));
     }
 
     /** Disables Vert.x's file cache, which slows the start and leaves a directory behind. */
@@ -144,9 +176,23 @@ final class BrokerRuntime implements AutoCloseable {
         return port;
     }
 
-    /** Opens a client connection, which the caller must close. */
+    BrokerSecurity security() {
+        return security;
+    }
+
+    /** Opens a connection with all permissions, which the caller must close. */
     PeerConnection connect() {
-        return Blocking.await("A connection to the broker", network.connect(HOST, port, Blocking.TIMEOUT));
+        PeerConnection connection = Blocking.await(
+                "A connection to the broker", network.connect(HOST, admin == null ? port : admin.port(), Blocking.TIMEOUT));
+        if (admin != null) {
+            try {
+                admin.logIn(connection);
+            } catch (RuntimeException e) {
+                connection.close();
+                throw e;
+            }
+        }
+        return connection;
     }
 
     /** Cleans up after a failed start, without hiding its cause. */

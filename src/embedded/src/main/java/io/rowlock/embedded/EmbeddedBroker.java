@@ -40,6 +40,23 @@ public final class EmbeddedBroker implements AutoCloseable {
         return BrokerRuntime.HOST + ":" + engine.port();
     }
 
+    /**
+     * Returns {@code bootstrap.servers}, {@code security.protocol} and the trusted certificate, as a mutable map for
+     * Kafka's clients or the connector.
+     */
+    public Map<String, Object> clientProperties() {
+        Map<String, Object> properties = engine.security().clientProperties();
+        properties.put("bootstrap.servers", bootstrapServers());
+        return properties;
+    }
+
+    /** Like {@link #clientProperties()}, with the SCRAM login of a user that was declared on the builder. */
+    public Map<String, Object> clientProperties(String user) {
+        Map<String, Object> properties = clientProperties();
+        properties.putAll(engine.security().loginProperties(user));
+        return properties;
+    }
+
     /** Returns the port on which the broker listens at 127.0.0.1. */
     public int port() {
         return engine.port();
@@ -70,7 +87,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      *
      * <p>A group with active members is retained, because its application is still running. Its topics only lose their
      * records, and their offsets continue. A running producer auto-creates its topic again. Broker settings that were
-     * changed at run time are retained.
+     * changed at run time are retained, and so are users and ACLs.
      */
     public void reset() {
         new BrokerReset(administration, declared).run();

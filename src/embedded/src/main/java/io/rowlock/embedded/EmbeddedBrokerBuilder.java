@@ -2,7 +2,14 @@ package io.rowlock.embedded;
 
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.PatternType;
+import io.rowlock.broker.security.acl.Permission;
+import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.broker.security.sasl.InitialUser;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +24,10 @@ public final class EmbeddedBrokerBuilder {
 
     private final Map<String, String> settings = new HashMap<>(DEFAULTS);
     private final List<TopicToCreate> topics = new ArrayList<>();
+    private final Map<String, InitialUser> users = new HashMap<>();
+    private final List<String> superUsers = new ArrayList<>();
+    private final List<Acl> acls = new ArrayList<>();
+    private @Nullable ListenerKey key;
     private int port;
     private @Nullable Path dataDirectory;
 
@@ -63,14 +74,95 @@ public final class EmbeddedBrokerBuilder {
     }
 
     /**
+     * Declares a user for PLAIN and SCRAM. The listener then requires a login and enforces ACLs, so the user has only the
+     * permissions from {@link #allow}. The setting {@code allow.everyone.if.no.acl.found} opens the other resources.
+     */
+    public EmbeddedBrokerBuilder user(String name, String password) {
+        if (name.equals(AdminListener.USER)) {
+            throw new IllegalArgumentException("The user name " + name + " is reserved");
+        }
+        users.put(name, new InitialUser(name, password));
+        return this;
+    }
+
+    /** Like {@link #user}, for a user that no ACL restricts. */
+    public EmbeddedBrokerBuilder superUser(String name, String password) {
+        if (name.contains(";")) {
+            throw new IllegalArgumentException("The name of a super user cannot contain a semicolon: " + name);
+        }
+        user(name, password);
+        superUsers.add(name);
+        return this;
+    }
+
+    /**
+     * Declares ACLs, for example {@code allow("alice", "TOPIC", "orders", "READ", "WRITE")}.
+     *
+     * @param resourceType {@code TOPIC}, {@code GROUP}, {@code CLUSTER} or {@code TRANSACTIONAL_ID}
+     * @param resourceName a name, a prefix that is followed by {@code *}, or {@code *} for all resources
+     * @param operations the names in Kafka's {@code AclOperation}
+     */
+    public EmbeddedBrokerBuilder allow(String user, String resourceType, String resourceName, String... operations) {
+        if (operations.length == 0) {
+            throw new IllegalArgumentException("An ACL needs an operation, such as READ or ALL");
+        }
+        boolean isPrefix = resourceName.length() > 1 && resourceName.endsWith(Acl.WILDCARD);
+        for (String operation : operations) {
+            Acl acl = new Acl(
+                    named(ResourceType.class, resourceType),
+                    isPrefix ? PatternType.PREFIXED : PatternType.LITERAL,
+                    isPrefix ? resourceName.substring(0, resourceName.length() - 1) : resourceName,
+                    "User:" + user,
+                    Acl.WILDCARD,
+                    named(AclOperation.class, operation),
+                    Permission.ALLOW);
+            String problem = acl.problem();
+            if (problem != null) {
+                throw new IllegalArgumentException(problem);
+            }
+            acls.add(acl);
+        }
+        return this;
+    }
+
+    private static <E extends Enum<E>> E named(Class<E> type, String name) {
+        List<E> all = List.of(type.getEnumConstants());
+        return all.stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is not one of " + all));
+    }
+
+    /** Encrypts the listener with the key in a store. Its certificate must name 127.0.0.1. */
+    public EmbeddedBrokerBuilder tls(KeyStore keys, String keyPassword) {
+        key = ListenerKey.of(keys, keyPassword, null);
+        return this;
+    }
+
+    /**
+     * Like {@link #tls}, and requires a client certificate that {@code clientTrust} accepts. ACLs are enforced. Without
+     * a declared {@link #user}, a client's user name is its certificate's distinguished name.
+     */
+    public EmbeddedBrokerBuilder mutualTls(KeyStore keys, String keyPassword, KeyStore clientTrust) {
+        key = ListenerKey.of(keys, keyPassword, clientTrust);
+        return this;
+    }
+
+    /**
      * Starts the broker, and returns when it serves clients.
      *
      * @throws EmbeddedBrokerException if a setting is unknown or invalid, the port is in use, or the data cannot be
      *     written
      */
     public EmbeddedBroker start() {
-        EmbeddedBroker broker =
-                new EmbeddedBroker(BrokerRuntime.start(port, dataDirectory, checked()), List.copyOf(topics));
+        BrokerSecurity security =
+                new BrokerSecurity(users, acls, key, settings.containsKey("sasl.oauthbearer.jwks.endpoint.url"));
+        boolean authenticates = security.listener().authenticates();
+        if (!authenticates && !acls.isEmpty()) {
+            throw new EmbeddedBrokerException("ACLs need authentication: declare a user, or call mutualTls", null);
+        }
+        EmbeddedBroker broker = new EmbeddedBroker(
+                BrokerRuntime.start(port, dataDirectory, checked(authenticates), security), List.copyOf(topics));
         try {
             broker.createDeclared();
         } catch (RuntimeException e) {
@@ -80,9 +172,15 @@ public final class EmbeddedBrokerBuilder {
         return broker;
     }
 
-    private BrokerSettings checked() {
+    private BrokerSettings checked(boolean authenticates) {
+        Map<String, String> all = new HashMap<>(settings);
+        if (authenticates) {
+            StringBuilder principals = new StringBuilder("User:" + AdminListener.USER);
+            superUsers.forEach(name -> principals.append(";User:").append(name));
+            all.merge("super.users", principals.toString(), (set, declared) -> set.isBlank() ? declared : declared + ";" + set);
+        }
         try {
-            return BrokerSettings.of(settings);
+            return BrokerSettings.of(all);
         } catch (InvalidSettingException e) {
             throw new EmbeddedBrokerException(e.settingName() + ": " + e.getMessage(), e);
         }

@@ -36,7 +36,7 @@ class ConcurrentResetTest {
 
     @Test
     void restoresDeclaredTopicsDespiteConcurrentAutoCreation() {
-        try (BrokerRuntime engine = BrokerRuntime.start(0, null, BrokerSettings.of(Map.of()))) {
+        try (BrokerRuntime engine = BrokerRuntime.start(0, null, BrokerSettings.of(Map.of()), BrokerSecurity.NONE)) {
             BrokerAdmin administration = new BrokerAdmin(engine);
             administration.create(DECLARED);
             administration.withConnection(requests -> {

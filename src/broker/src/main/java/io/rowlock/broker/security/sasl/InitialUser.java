@@ -10,7 +10,7 @@ import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** A user that a broker creates at its start, with both SCRAM mechanisms. An existing user's credentials are left unchanged. */
+/** A user that a broker creates at its start, with both SCRAM mechanisms. */
 public record InitialUser(String name, String password) {
 
     private static final System.Logger LOG = System.getLogger(InitialUser.class.getName());
@@ -26,8 +26,17 @@ public record InitialUser(String name, String password) {
         }
     }
 
-    /** Derives the keys on the calling thread. Completes with the metadata version that has the outcome. */
+    /** Leaves an existing user unchanged. Derives the keys on the calling thread. Completes with the metadata version that has the outcome. */
     public CompletionStage<Long> createIfMissing(MetadataStore store) {
+        return create(store, false);
+    }
+
+    /** Like {@link #createIfMissing}, but also replaces the credentials of an existing user. */
+    public CompletionStage<Long> createOrReplace(MetadataStore store) {
+        return create(store, true);
+    }
+
+    private CompletionStage<Long> create(MetadataStore store, boolean replaces) {
         ScramChanges changes = new ScramChanges();
         for (ScramAlgorithm algorithm : ScramAlgorithm.values()) {
             int iterations = ScramCredential.MIN_ITERATIONS;
@@ -36,7 +45,7 @@ public record InitialUser(String name, String password) {
             changes.upsert(name, algorithm.code(), iterations, salt, salted);
         }
         return store.<Map<String, ScramChanges.Result>>updateEntries(entries ->
-                        entries.get(ScramUsers.KIND).names().contains(name) ? Map.of() : changes.applyTo(entries))
+                        !replaces && entries.get(ScramUsers.KIND).names().contains(name) ? Map.of() : changes.applyTo(entries))
                 .thenApply(this::report);
     }
 

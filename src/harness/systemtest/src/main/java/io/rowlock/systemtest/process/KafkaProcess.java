@@ -58,6 +58,11 @@ public final class KafkaProcess extends ServerProcess {
         launcher = java(javaHome);
     }
 
+    /** Adds a listener, such as {@code SSL://127.0.0.1:9093}, before the first start. */
+    public void addListener(String listener) {
+        settings.merge("listeners", listener, (present, added) -> present + "," + added);
+    }
+
     @Override
     protected void prepare() {
         if (Files.exists(dataDirectory().resolve("meta.properties"))) {
