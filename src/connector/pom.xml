@@ -46,6 +46,18 @@
       <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Needed only for the attribute tls-configuration-name. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-tls-registry-spi</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Optional: an application that has these may use their serdes, records and metadata. See ForeignTypes. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -90,6 +102,7 @@
         <configuration>
           <!-- These tests run without the optional libraries; those of connector-contract run with them. -->
           <classpathDependencyExcludes>
+            <exclude>io.quarkus:quarkus-tls-registry-spi</exclude>
             <exclude>org.apache.kafka:kafka-clients</exclude>
             <exclude>io.smallrye.reactive:smallrye-reactive-messaging-kafka-api</exclude>
             <exclude>io.smallrye.reactive:smallrye-reactive-messaging-kafka</exclude>

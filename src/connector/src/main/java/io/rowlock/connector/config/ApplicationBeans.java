@@ -1,6 +1,7 @@
 package io.rowlock.connector.config;
 
 import io.rowlock.client.RebalanceListener;
+import io.rowlock.client.TlsConfig;
 import io.rowlock.connector.CheckpointStore;
 import io.rowlock.connector.CommitHandler;
 import io.rowlock.connector.DeserializationFailureHandler;
@@ -8,6 +9,7 @@ import io.rowlock.connector.FailureHandler;
 import io.rowlock.connector.SerializationFailureHandler;
 import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.FileCheckpointStore;
+import io.rowlock.connector.security.QuarkusTls;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.GenericJson;
 import io.rowlock.connector.serde.UserClasses;
@@ -64,6 +66,15 @@ public class ApplicationBeans {
         } catch (NoClassDefFoundError e) {
             throw new IllegalArgumentException(
                     Encoder.OBJECT_MAPPER + " needs Jackson. Add the dependency io.quarkus:quarkus-jackson", e);
+        }
+    }
+
+    /** @throws IllegalArgumentException if Quarkus' TLS registry is missing, or has no such configuration */
+    TlsConfig tlsConfiguration(String name) {
+        try {
+            return QuarkusTls.lookUp(manager, name);
+        } catch (NoClassDefFoundError e) {
+            throw new IllegalArgumentException(QuarkusTls.MISSING, e);
         }
     }
 

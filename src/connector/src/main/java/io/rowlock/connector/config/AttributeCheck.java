@@ -2,6 +2,7 @@ package io.rowlock.connector.config;
 
 import io.rowlock.connector.config.Attribute.Scope;
 import io.rowlock.connector.config.UnsupportedAttributes.Missing;
+import io.rowlock.connector.security.SecurityAttributes;
 import io.rowlock.connector.serde.BasicFormat;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.ports.DidYouMean;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the attributes of a channel at the start, so that none is ignored silently. Shared attributes may be for the other direction.
@@ -47,6 +49,7 @@ public final class AttributeCheck {
     private final Map<String, ConnectorAttribute> own;
     private final Map<String, ConnectorAttribute> ofOtherDirection;
     private final Config root;
+    private final @Nullable Attribute protocol;
     /** The serde classes that the channel names. */
     private final List<String> serdes;
 
@@ -61,6 +64,7 @@ public final class AttributeCheck {
         this.own = declared(direction);
         this.ofOtherDirection = declared(isIncoming ? Direction.OUTGOING : Direction.INCOMING);
         this.root = root;
+        this.protocol = attributes.get(SecurityAttributes.PROTOCOL);
         this.serdes = attributes.values().stream()
                 .filter(each -> own.containsKey(each.name()) && each.name().endsWith("serializer"))
                 .map(each -> each.value().strip())
@@ -78,6 +82,7 @@ public final class AttributeCheck {
         Set<String> names = new HashSet<>(RUNTIME_ATTRIBUTES);
         Arrays.stream(ATTRIBUTES).map(ConnectorAttribute::name).forEach(names::add);
         names.addAll(UnsupportedAttributes.names());
+        names.addAll(SecurityAttributes.names());
         names.add(Encoder.NULL_AS_NULL);
         return names;
     }
@@ -112,6 +117,8 @@ public final class AttributeCheck {
             if (attribute.scope() == Scope.CHANNEL) {
                 throw rejection(name + " is for the other direction");
             }
+        } else if (SecurityAttributes.covers(name)) {
+            checkSecurity(attribute);
         } else if (UnsupportedAttributes.isKnown(name)) {
             checkUnsupported(attribute);
         } else if (!isReadByBuiltInSerde(name)
@@ -132,6 +139,26 @@ public final class AttributeCheck {
         }
         inherited.add(attribute);
         return true;
+    }
+
+    /** A shared attribute that the channel's protocol does not read is only reported, because it may be for other channels. */
+    private void checkSecurity(Attribute attribute) {
+        String used = protocol == null || protocol.value().isBlank() ? "PLAINTEXT" : protocol.value().strip();
+        if (SecurityAttributes.appliesTo(attribute.name(), used)) {
+            if (!SecurityAttributes.names().contains(attribute.name()) && !attribute.value().isBlank()) {
+                throw rejection("this connector does not support " + attribute
+                        + DidYouMean.hint(attribute.name(), SecurityAttributes.names()));
+            }
+            if (attribute.scope() == Scope.INHERITED) {
+                inherited.add(attribute);
+            }
+        } else if (!attribute.value().isBlank()) {
+            String problem = attribute + " has no effect, because " + SecurityAttributes.PROTOCOL + " is " + used;
+            if (attribute.scope() == Scope.CHANNEL || (attribute.scope() == Scope.CONNECTOR && protocol == null)) {
+                throw rejection(problem);
+            }
+            warn(problem);
+        }
     }
 
     private void checkUnsupported(Attribute attribute) {

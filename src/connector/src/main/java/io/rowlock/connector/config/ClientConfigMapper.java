@@ -9,16 +9,27 @@ import io.rowlock.client.GroupConfig;
 import io.rowlock.client.IsolationLevel;
 import io.rowlock.client.OffsetReset;
 import io.rowlock.client.ProducerConfig;
+import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.commit.CommitStrategy;
+import io.rowlock.connector.security.SecurityAttributes;
 import io.rowlock.protocol.record.CompressionType;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Maps channel attributes to the client's configuration. */
 public final class ClientConfigMapper {
 
     private ClientConfigMapper() {}
+
+    /** Creates a channel's client. Reads its key material, so it blocks. */
+    public static RowlockClient createClient(
+            Vertx vertx, ConnectorAttributesCommonConfiguration config, Map<String, String> attributes, ApplicationBeans beans) {
+        return RowlockClient.create(
+                vertx, client(config), SecurityAttributes.map(config.getChannel(), attributes, beans::tlsConfiguration));
+    }
 
     public static ClientConfig client(ConnectorAttributesCommonConfiguration config) {
         ClientConfig defaults = ClientConfig.of(config.getBootstrapServers());

@@ -20,4 +20,10 @@ public record ResolvedConfig(Config config, Map<String, String> attributes) {
         effective.forEach(attribute -> attributes.put(attribute.name(), attribute.value()));
         return new ResolvedConfig(Configs.fallback(channel, new HashMap<String, Object>(attributes)), attributes);
     }
+
+    /** Omits the values, which may be secrets. */
+    @Override
+    public String toString() {
+        return "ResolvedConfig" + attributes.keySet();
+    }
 }

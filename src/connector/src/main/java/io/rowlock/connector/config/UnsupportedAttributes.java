@@ -102,16 +102,6 @@ final class UnsupportedAttributes {
             new Missing("group.protocol", INCOMING, "classic", false, ""),
             new Missing("reply.*", OUTGOING, "", false, ""),
             new Missing("transactional.id", OUTGOING, "", true, ""),
-            new Missing(
-                    "security.protocol",
-                    INCOMING_AND_OUTGOING,
-                    "PLAINTEXT",
-                    true,
-                    "; set security.protocol=PLAINTEXT on the channel to connect without TLS and SASL"),
-            new Missing("security.providers", INCOMING_AND_OUTGOING, "", false, ""),
-            new Missing("sasl.*", INCOMING_AND_OUTGOING, "", false, ""),
-            new Missing("ssl.*", INCOMING_AND_OUTGOING, "", false, ""),
-            new Missing("tls-configuration-name", INCOMING_AND_OUTGOING, "", false, ""),
             new Missing("partitioner.class", OUTGOING, "", true, ""));
 
     private UnsupportedAttributes() {}

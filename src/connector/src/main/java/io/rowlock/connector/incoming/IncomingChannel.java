@@ -89,7 +89,7 @@ public final class IncomingChannel {
         unackedWarningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
         worker = new SerdeWorker(name);
         RecordDecoder decoder = new RecordDecoder(config, attributes, beans, worker);
-        client = RowlockClient.create(vertx, ClientConfigMapper.client(config));
+        client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         health = new ChannelHealth(config, client);
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());

@@ -65,7 +65,7 @@ public final class OutgoingChannel {
         worker = new SerdeWorker(name);
         encoder = new RecordEncoder(config, attributes, beans, worker);
         closeTimeout = Duration.ofMillis(config.getCloseTimeout());
-        client = RowlockClient.create(vertx, ClientConfigMapper.client(config));
+        client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         producer = client.producer(ClientConfigMapper.producer(config));
         context = new ChannelContext(vertx);

@@ -1,6 +1,5 @@
 package io.rowlock.connector.reply;
 
-import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.KafkaRequestReply;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.Attribute;
@@ -83,7 +82,7 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         ConnectorAttributesOutgoingConfiguration settings = new ConnectorAttributesOutgoingConfiguration(channel);
         String requests = settings.getTopic().orElse(emitter.name());
         ReplyConsumer replies = new ReplyConsumer(
-                RowlockClient.create(execution.vertx().getDelegate(), ClientConfigMapper.client(settings)),
+                ClientConfigMapper.createClient(execution.vertx().getDelegate(), settings, resolved.attributes(), applicationBeans),
                 requests,
                 channel.getOptionalValue("reply.topic", String.class).orElse(requests + "-replies"),
                 channel.getOptionalValue("reply.partition", Integer.class).orElse(-1));

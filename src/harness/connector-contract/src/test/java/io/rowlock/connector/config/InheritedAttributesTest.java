@@ -128,8 +128,6 @@ class InheritedAttributesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "kafka.security.protocol, SSL, INCOMING",
-        "kafka.security.protocol, SASL_PLAINTEXT, OUTGOING",
         "kafka.transactional.id, tx, OUTGOING",
         "kafka.partitioner.class, my.Partitioner, OUTGOING",
         "kafka.max.poll.records, many, INCOMING"
@@ -140,14 +138,25 @@ class InheritedAttributesTest {
     }
 
     @Test
-    void securityFailsFromEverySourceUnlessTheChannelOptsOut() {
+    void anUnsupportedSecurityAttributeFailsFromEverySourceUnlessTheChannelOptsOut() {
         environment.put("KAFKA_SECURITY_PROTOCOL", "SASL_SSL");
-        assertThatThrownBy(this::incoming).hasMessageContaining("kafka.security.protocol=SASL_SSL");
-        maps.put("default-kafka-broker", Map.of("security.protocol", "SSL"));
-        assertThatThrownBy(this::incoming)
-                .hasMessageContaining("security.protocol of the map bean default-kafka-broker");
+        environment.put("KAFKA_SASL_JAAS_CONFIG", "entry");
+        assertThat(resolve(INCOMING).attributes())
+                .containsEntry("security.protocol", "SASL_SSL")
+                .containsEntry("sasl.jaas.config", "entry");
+        environment.put("KAFKA_SSL_PROVIDER", "other");
+        assertThatThrownBy(this::incoming).hasMessageContaining("does not support kafka.ssl.provider");
+        maps.put("default-kafka-broker", Map.of("ssl.provider", "other"));
+        assertThatThrownBy(this::incoming).hasMessageContaining("ssl.provider of the map bean default-kafka-broker");
         file.put(IN + "security.protocol", "PLAINTEXT");
         assertThat(resolve(INCOMING).attributes()).containsEntry("security.protocol", "PLAINTEXT");
+    }
+
+    @Test
+    void credentialsOfAChannelWithoutSaslFail() {
+        file.put(IN + "sasl.jaas.config", "secret");
+        assertThatThrownBy(this::incoming)
+                .hasMessage("Channel c: sasl.jaas.config has no effect, because security.protocol is PLAINTEXT");
     }
 
     @ParameterizedTest

@@ -1,0 +1,99 @@
+package io.rowlock.connector.security;
+
+import io.rowlock.client.SaslConfig;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/** Maps {@code sasl.*}. */
+final class SaslAttributes {
+
+    private static final String MECHANISM = "sasl.mechanism";
+    private static final String HANDLER = "sasl.login.callback.handler.class";
+    private static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";
+    private static final String CLIENT_ID = "sasl.oauthbearer.client.credentials.client.id";
+    private static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
+    private static final String SCOPE = "sasl.oauthbearer.scope";
+
+    static final Set<String> NAMES = Set.of(MECHANISM, JaasEntry.ATTRIBUTE, HANDLER, TOKEN_URL, CLIENT_ID, CLIENT_SECRET, SCOPE);
+
+    private static final String EXTENSION = "extension_";
+    /** Kafka's handler for the client credentials flow, which is built into the client. */
+    private static final String KAFKA_HANDLER =
+            "org\\.apache\\.kafka\\.common\\.security\\.oauthbearer\\.(secured\\.)?OAuthBearerLoginCallbackHandler";
+
+    private SaslAttributes() {}
+
+    static SaslConfig map(Options attributes) {
+        if (attributes.text(HANDLER).filter(name -> !name.matches(KAFKA_HANDLER)).isPresent()) {
+            throw new IllegalArgumentException(HANDLER + " supports only Kafka's OAuthBearerLoginCallbackHandler");
+        }
+        String mechanism = attributes.required(MECHANISM, "SASL").strip();
+        return switch (mechanism) {
+            case "PLAIN" -> withPassword(attributes, mechanism, SaslConfig::plain);
+            case "SCRAM-SHA-256" -> withPassword(attributes, mechanism, SaslConfig::scramSha256);
+            case "SCRAM-SHA-512" -> withPassword(attributes, mechanism, SaslConfig::scramSha512);
+            case "OAUTHBEARER" -> withClientCredentials(attributes);
+            default ->
+                throw new IllegalArgumentException(
+                        MECHANISM + " must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, not " + mechanism);
+        };
+    }
+
+    /** Like Kafka's clients, accepts either login module with any password mechanism. */
+    private static SaslConfig withPassword(
+            Options attributes, String mechanism, BiFunction<String, String, SaslConfig> factory) {
+        Options jaas = jaas(
+                attributes.required(JaasEntry.ATTRIBUTE, mechanism),
+                Set.of("PlainLoginModule", "ScramLoginModule"),
+                Set.of("username", "password")::contains);
+        return factory.apply(jaas.required("username", JaasEntry.ATTRIBUTE), jaas.required("password", JaasEntry.ATTRIBUTE));
+    }
+
+    private static SaslConfig withClientCredentials(Options attributes) {
+        Predicate<String> isSupported = name -> Set.of("clientId", "clientSecret", "scope").contains(name)
+                || name.startsWith(EXTENSION)
+                || TlsAttributes.TRUST_NAMES.contains(name);
+        Options jaas = attributes
+                .text(JaasEntry.ATTRIBUTE)
+                .map(text -> jaas(text, Set.of("OAuthBearerLoginModule"), isSupported))
+                .orElse(new Options(Map.of()));
+        Map<String, String> extensions = new HashMap<>();
+        jaas.names().stream()
+                .filter(name -> name.startsWith(EXTENSION))
+                .forEach(name -> extensions.put(name.substring(EXTENSION.length()), jaas.exact(name).orElse("")));
+        return SaslConfig.clientCredentials(
+                        uri(attributes.required(TOKEN_URL, "OAUTHBEARER").strip()),
+                        attributes.exact(CLIENT_ID).orElseGet(() -> jaas.required("clientId", JaasEntry.ATTRIBUTE)),
+                        attributes.exact(CLIENT_SECRET).orElseGet(() -> jaas.required("clientSecret", JaasEntry.ATTRIBUTE)),
+                        attributes.text(SCOPE).or(() -> jaas.text("scope")).orElse(null),
+                        TlsAttributes.withTrust(jaas))
+                .withExtensions(extensions);
+    }
+
+    private static Options jaas(String text, Set<String> modules, Predicate<String> isSupported) {
+        JaasEntry entry = JaasEntry.parse(text);
+        if (!modules.contains(entry.module().substring(entry.module().lastIndexOf('.') + 1))) {
+            throw new IllegalArgumentException("with this " + MECHANISM + ", the login module of " + JaasEntry.ATTRIBUTE
+                    + " must be one of " + modules + ", not " + entry.module());
+        }
+        for (String name : entry.options().names()) {
+            if (!isSupported.test(name)) {
+                throw new IllegalArgumentException("the option " + name + " of " + JaasEntry.ATTRIBUTE + " is not supported");
+            }
+        }
+        return entry.options();
+    }
+
+    private static URI uri(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException mayQuoteASecret) {
+            throw new IllegalArgumentException(TOKEN_URL + " is not a URL: " + mayQuoteASecret.getReason());
+        }
+    }
+}
