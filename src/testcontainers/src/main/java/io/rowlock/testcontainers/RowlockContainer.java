@@ -39,6 +39,12 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
             exec "$@"
             """.formatted(PORT_FILE);
 
+    private static final String CERTIFICATE_FILE = "/tmp/rowlock-tls.crt";
+    private static final String KEY_FILE = "/tmp/rowlock-tls.key";
+
+    private boolean usesSasl;
+    private boolean usesTls;
+
     /**
      * Creates a container.
      *
@@ -69,6 +75,50 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
      */
     public String getBootstrapServers() {
         return getHost() + ":" + getMappedPort(EXTERNAL);
+    }
+
+    /**
+     * Requires a login with PLAIN or SCRAM on both listeners, and enforces ACLs. The administrator is a super user, and
+     * creates further users and ACLs with Kafka's admin client.
+     *
+     * @throws IllegalArgumentException if a value is empty, or has a {@code $}, which the node reads as an expression
+     */
+    public RowlockContainer withAdministrator(String username, String password) {
+        if (Stream.of(username, password).anyMatch(value -> value.isEmpty() || value.contains("$"))) {
+            throw new IllegalArgumentException("The username and the password must not be empty or contain a $");
+        }
+        usesSasl = true;
+        addEnv("ROWLOCK_SECURITY_ADMIN_USERNAME", username);
+        addEnv("ROWLOCK_SECURITY_ADMIN_PASSWORD", password);
+        return secureListeners("SASL_MECHANISMS", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+    }
+
+    /**
+     * Encrypts both listeners.
+     *
+     * @param certificateChain PEM text. It must name {@link #getHost()}, and the network alias if containers connect
+     * @param key PEM text, not encrypted
+     */
+    public RowlockContainer withTls(String certificateChain, String key) {
+        usesTls = true;
+        withCopyToContainer(Transferable.of(certificateChain), CERTIFICATE_FILE);
+        withCopyToContainer(Transferable.of(key), KEY_FILE);
+        addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_CERT", CERTIFICATE_FILE);
+        addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_KEY", KEY_FILE);
+        return secureListeners("TLS_CONFIGURATION_NAME", "kafka");
+    }
+
+    /** Returns the {@code security.protocol} that clients need. */
+    public String getSecurityProtocol() {
+        return (usesSasl ? "SASL_" : "") + (usesTls ? "SSL" : "PLAINTEXT");
+    }
+
+    private RowlockContainer secureListeners(String setting, String value) {
+        for (String prefix : List.of("ROWLOCK_LISTENERS_CLIENT_", "ROWLOCK_LISTENERS_EXTERNAL_")) {
+            addEnv(prefix + "PROTOCOL", getSecurityProtocol());
+            addEnv(prefix + setting, value);
+        }
+        return this;
     }
 
     @Override
