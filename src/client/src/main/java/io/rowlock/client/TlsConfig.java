@@ -100,7 +100,8 @@ public final class TlsConfig {
         return withMaterial(trust, builder -> builder.keyManager(managers));
     }
 
-    private TlsConfig withMaterial(UnaryOperator<SslContextBuilder> nextTrust, UnaryOperator<SslContextBuilder> nextKeys) {
+    private TlsConfig withMaterial(
+            UnaryOperator<SslContextBuilder> nextTrust, UnaryOperator<SslContextBuilder> nextKeys) {
         if (supplied != null) {
             throw new IllegalArgumentException("an SSLContext cannot be combined with other trust or key material");
         }
@@ -134,7 +135,8 @@ public final class TlsConfig {
         }
         try {
             SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-            SSLContext context = ((JdkSslContext) keys.apply(trust.apply(builder)).build()).context();
+            SSLContext context =
+                    ((JdkSslContext) keys.apply(trust.apply(builder)).build()).context();
             return () -> context;
         } catch (SSLException e) {
             throw new IllegalArgumentException("cannot set up TLS: " + e.getMessage(), e);

@@ -6,8 +6,8 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.security.NodeSecurity;
+import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.ListenerSecurity;
@@ -61,7 +61,9 @@ final class BrokerRuntime implements AutoCloseable {
     /** Null if the client listener is not secured. */
     private final @Nullable AdminListener admin;
 
-    private BrokerRuntime(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security) throws Exception {
+    private BrokerRuntime(
+            int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security)
+            throws Exception {
         this.security = security;
         parts.add(() -> Blocking.await("Stopping the event loops", vertx.close().toCompletionStage()));
         try {
@@ -92,7 +94,8 @@ final class BrokerRuntime implements AutoCloseable {
      * @param wantedPort 0 for any free port
      * @param dataDirectory null for temporary data
      */
-    static BrokerRuntime start(int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security) {
+    static BrokerRuntime start(
+            int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security) {
         try {
             return new BrokerRuntime(wantedPort, dataDirectory, settings, security);
         } catch (InterruptedException e) {
@@ -153,7 +156,9 @@ final class BrokerRuntime implements AutoCloseable {
     private NodeRegistration registration(LogDirectory directory) {
         Map<String, Endpoint> endpoints = new HashMap<>();
         for (RunningBroker.Address each : listeners()) {
-            endpoints.put(each.name(), new Endpoint(HOST, each.port(), each.security().protocol().name()));
+            endpoints.put(
+                    each.name(),
+                    new Endpoint(HOST, each.port(), each.security().protocol().name()));
         }
         return new NodeRegistration(NODE_ID, directory.id(), null, endpoints, LEASE)
                 .with(new NodeSecurity(security.listener().authenticates(), null));
@@ -183,7 +188,8 @@ final class BrokerRuntime implements AutoCloseable {
     /** Opens a connection with all permissions, which the caller must close. */
     PeerConnection connect() {
         PeerConnection connection = Blocking.await(
-                "A connection to the broker", network.connect(HOST, admin == null ? port : admin.port(), Blocking.TIMEOUT));
+                "A connection to the broker",
+                network.connect(HOST, admin == null ? port : admin.port(), Blocking.TIMEOUT));
         if (admin != null) {
             try {
                 admin.logIn(connection);

@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasOAuth whether the settings name a JWKS endpoint
  */
-record BrokerSecurity(Map<String, InitialUser> users, List<Acl> acls, @Nullable ListenerKey key, boolean hasOAuth) {
+record BrokerSecurity(
+        Map<String, InitialUser> users,
+        List<Acl> acls,
+        @Nullable ListenerKey key,
+        boolean hasOAuth) {
 
     static final BrokerSecurity NONE = new BrokerSecurity(Map.of(), List.of(), null, false);
 
@@ -51,7 +55,8 @@ record BrokerSecurity(Map<String, InitialUser> users, List<Acl> acls, @Nullable 
         users.values().forEach(user -> Blocking.await("Storing the user " + user.name(), user.createOrReplace(store)));
         var stored = Blocking.await("Storing the ACLs", store.updateEntries(entries -> AclRules.create(entries, acls)));
         if (stored.result().error() != ErrorCode.NONE) {
-            throw new EmbeddedBrokerException("The ACLs were not stored. " + stored.result().message(), null);
+            throw new EmbeddedBrokerException(
+                    "The ACLs were not stored. " + stored.result().message(), null);
         }
         return stored.version();
     }
@@ -82,6 +87,11 @@ record BrokerSecurity(Map<String, InitialUser> users, List<Acl> acls, @Nullable 
     }
 
     private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r") + '"';
+        return '"'
+                + text.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                + '"';
     }
 }

@@ -177,7 +177,10 @@ public final class EmbeddedBrokerBuilder {
         if (authenticates) {
             StringBuilder principals = new StringBuilder("User:" + AdminListener.USER);
             superUsers.forEach(name -> principals.append(";User:").append(name));
-            all.merge("super.users", principals.toString(), (set, declared) -> set.isBlank() ? declared : declared + ";" + set);
+            all.merge(
+                    "super.users",
+                    principals.toString(),
+                    (set, declared) -> set.isBlank() ? declared : declared + ";" + set);
         }
         try {
             return BrokerSettings.of(all);

@@ -20,6 +20,8 @@ public final class ForeignTypes {
     public static final boolean HAS_SMALLRYE_METADATA =
             HAS_KAFKA && isPresent(SMALLRYE + "api.IncomingKafkaRecordMetadata");
     public static final boolean HAS_SMALLRYE_KAFKA = HAS_SMALLRYE_METADATA && isPresent(SMALLRYE_RECORD);
+    /** Whether Quarkus' TLS registry, another optional library, is present. */
+    public static final boolean HAS_TLS_REGISTRY = isPresent("io.quarkus.tls.TlsConfigurationRegistry");
 
     private ForeignTypes() {}
 

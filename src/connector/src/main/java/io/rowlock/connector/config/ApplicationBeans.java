@@ -9,6 +9,7 @@ import io.rowlock.connector.FailureHandler;
 import io.rowlock.connector.SerializationFailureHandler;
 import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.FileCheckpointStore;
+import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.security.QuarkusTls;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.GenericJson;
@@ -71,11 +72,10 @@ public class ApplicationBeans {
 
     /** @throws IllegalArgumentException if Quarkus' TLS registry is missing, or has no such configuration */
     TlsConfig tlsConfiguration(String name) {
-        try {
-            return QuarkusTls.lookUp(manager, name);
-        } catch (NoClassDefFoundError e) {
-            throw new IllegalArgumentException(QuarkusTls.MISSING, e);
+        if (!ForeignTypes.HAS_TLS_REGISTRY) {
+            throw new IllegalArgumentException(QuarkusTls.MISSING);
         }
+        return QuarkusTls.lookUp(manager, name);
     }
 
     /** The map bean with this {@link Identifier}, or null. The default map may also be {@code @Named}. */

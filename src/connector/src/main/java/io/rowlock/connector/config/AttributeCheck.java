@@ -143,9 +143,12 @@ public final class AttributeCheck {
 
     /** A shared attribute that the channel's protocol does not read is only reported, because it may be for other channels. */
     private void checkSecurity(Attribute attribute) {
-        String used = protocol == null || protocol.value().isBlank() ? "PLAINTEXT" : protocol.value().strip();
+        String used = protocol == null || protocol.value().isBlank()
+                ? "PLAINTEXT"
+                : protocol.value().strip();
         if (SecurityAttributes.appliesTo(attribute.name(), used)) {
-            if (!SecurityAttributes.names().contains(attribute.name()) && !attribute.value().isBlank()) {
+            if (!SecurityAttributes.names().contains(attribute.name())
+                    && !attribute.value().isBlank()) {
                 throw rejection("this connector does not support " + attribute
                         + DidYouMean.hint(attribute.name(), SecurityAttributes.names()));
             }

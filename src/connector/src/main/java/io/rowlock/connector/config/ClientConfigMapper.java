@@ -26,9 +26,14 @@ public final class ClientConfigMapper {
 
     /** Creates a channel's client. Reads its key material, so it blocks. */
     public static RowlockClient createClient(
-            Vertx vertx, ConnectorAttributesCommonConfiguration config, Map<String, String> attributes, ApplicationBeans beans) {
+            Vertx vertx,
+            ConnectorAttributesCommonConfiguration config,
+            Map<String, String> attributes,
+            ApplicationBeans beans) {
         return RowlockClient.create(
-                vertx, client(config), SecurityAttributes.map(config.getChannel(), attributes, beans::tlsConfiguration));
+                vertx,
+                client(config),
+                SecurityAttributes.map(config.getChannel(), attributes, beans::tlsConfiguration));
     }
 
     public static ClientConfig client(ConnectorAttributesCommonConfiguration config) {

@@ -82,7 +82,8 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         ConnectorAttributesOutgoingConfiguration settings = new ConnectorAttributesOutgoingConfiguration(channel);
         String requests = settings.getTopic().orElse(emitter.name());
         ReplyConsumer replies = new ReplyConsumer(
-                ClientConfigMapper.createClient(execution.vertx().getDelegate(), settings, resolved.attributes(), applicationBeans),
+                ClientConfigMapper.createClient(
+                        execution.vertx().getDelegate(), settings, resolved.attributes(), applicationBeans),
                 requests,
                 channel.getOptionalValue("reply.topic", String.class).orElse(requests + "-replies"),
                 channel.getOptionalValue("reply.partition", Integer.class).orElse(-1));

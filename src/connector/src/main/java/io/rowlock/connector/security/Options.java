@@ -29,7 +29,9 @@ final class Options {
     }
 
     List<String> list(String name) {
-        return text(name).stream().flatMap(value -> Arrays.stream(value.split("\\s*,\\s*"))).toList();
+        return text(name).stream()
+                .flatMap(value -> Arrays.stream(value.split("\\s*,\\s*")))
+                .toList();
     }
 
     /** @param user the setting that needs the value, for the message */

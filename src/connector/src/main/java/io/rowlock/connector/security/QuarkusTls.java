@@ -19,7 +19,7 @@ public final class QuarkusTls {
 
     private QuarkusTls() {}
 
-    /** @throws NoClassDefFoundError if the application lacks the registry's classes */
+    /** Must not be called if the application lacks the registry's classes. */
     public static TlsConfig lookUp(BeanManager beans, String name) {
         Instance<TlsConfigurationRegistry> registry = beans.createInstance().select(TlsConfigurationRegistry.class);
         if (!registry.isResolvable()) {
@@ -33,11 +33,13 @@ public final class QuarkusTls {
                                 "tls-configuration-name=" + name + " needs properties under quarkus.tls." + name)));
     }
 
-    static TlsConfig map(String name, TlsConfiguration named) {
+    private static TlsConfig map(String name, TlsConfiguration named) {
         Contexts contexts = new Contexts(name, named);
         // Fails the start if the material is unusable.
         contexts.get();
-        boolean isUnverified = named.getHostnameVerificationAlgorithm().filter("NONE"::equalsIgnoreCase).isPresent();
+        boolean isUnverified = named.getHostnameVerificationAlgorithm()
+                .filter("NONE"::equalsIgnoreCase)
+                .isPresent();
         TlsConfig tls = TlsConfig.renewable(contexts).withHostNameVerification(!isUnverified);
         SSLOptions options = named.getSSLOptions();
         if (options == null) {

@@ -19,7 +19,8 @@ final class SaslAttributes {
     private static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
     private static final String SCOPE = "sasl.oauthbearer.scope";
 
-    static final Set<String> NAMES = Set.of(MECHANISM, JaasEntry.ATTRIBUTE, HANDLER, TOKEN_URL, CLIENT_ID, CLIENT_SECRET, SCOPE);
+    static final Set<String> NAMES =
+            Set.of(MECHANISM, JaasEntry.ATTRIBUTE, HANDLER, TOKEN_URL, CLIENT_ID, CLIENT_SECRET, SCOPE);
 
     private static final String EXTENSION = "extension_";
     /** Kafka's handler for the client credentials flow, which is built into the client. */
@@ -29,7 +30,10 @@ final class SaslAttributes {
     private SaslAttributes() {}
 
     static SaslConfig map(Options attributes) {
-        if (attributes.text(HANDLER).filter(name -> !name.matches(KAFKA_HANDLER)).isPresent()) {
+        if (attributes
+                .text(HANDLER)
+                .filter(name -> !name.matches(KAFKA_HANDLER))
+                .isPresent()) {
             throw new IllegalArgumentException(HANDLER + " supports only Kafka's OAuthBearerLoginCallbackHandler");
         }
         String mechanism = attributes.required(MECHANISM, "SASL").strip();
@@ -51,13 +55,15 @@ final class SaslAttributes {
                 attributes.required(JaasEntry.ATTRIBUTE, mechanism),
                 Set.of("PlainLoginModule", "ScramLoginModule"),
                 Set.of("username", "password")::contains);
-        return factory.apply(jaas.required("username", JaasEntry.ATTRIBUTE), jaas.required("password", JaasEntry.ATTRIBUTE));
+        return factory.apply(
+                jaas.required("username", JaasEntry.ATTRIBUTE), jaas.required("password", JaasEntry.ATTRIBUTE));
     }
 
     private static SaslConfig withClientCredentials(Options attributes) {
-        Predicate<String> isSupported = name -> Set.of("clientId", "clientSecret", "scope").contains(name)
-                || name.startsWith(EXTENSION)
-                || TlsAttributes.TRUST_NAMES.contains(name);
+        Predicate<String> isSupported =
+                name -> Set.of("clientId", "clientSecret", "scope").contains(name)
+                        || name.startsWith(EXTENSION)
+                        || TlsAttributes.TRUST_NAMES.contains(name);
         Options jaas = attributes
                 .text(JaasEntry.ATTRIBUTE)
                 .map(text -> jaas(text, Set.of("OAuthBearerLoginModule"), isSupported))
@@ -65,11 +71,14 @@ final class SaslAttributes {
         Map<String, String> extensions = new HashMap<>();
         jaas.names().stream()
                 .filter(name -> name.startsWith(EXTENSION))
-                .forEach(name -> extensions.put(name.substring(EXTENSION.length()), jaas.exact(name).orElse("")));
+                .forEach(name -> extensions.put(
+                        name.substring(EXTENSION.length()), jaas.exact(name).orElse("")));
         return SaslConfig.clientCredentials(
                         uri(attributes.required(TOKEN_URL, "OAUTHBEARER").strip()),
                         attributes.exact(CLIENT_ID).orElseGet(() -> jaas.required("clientId", JaasEntry.ATTRIBUTE)),
-                        attributes.exact(CLIENT_SECRET).orElseGet(() -> jaas.required("clientSecret", JaasEntry.ATTRIBUTE)),
+                        attributes
+                                .exact(CLIENT_SECRET)
+                                .orElseGet(() -> jaas.required("clientSecret", JaasEntry.ATTRIBUTE)),
                         attributes.text(SCOPE).or(() -> jaas.text("scope")).orElse(null),
                         TlsAttributes.withTrust(jaas))
                 .withExtensions(extensions);
@@ -83,7 +92,8 @@ final class SaslAttributes {
         }
         for (String name : entry.options().names()) {
             if (!isSupported.test(name)) {
-                throw new IllegalArgumentException("the option " + name + " of " + JaasEntry.ATTRIBUTE + " is not supported");
+                throw new IllegalArgumentException(
+                        "the option " + name + " of " + JaasEntry.ATTRIBUTE + " is not supported");
             }
         }
         return entry.options();

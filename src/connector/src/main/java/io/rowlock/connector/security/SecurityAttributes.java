@@ -39,7 +39,9 @@ public final class SecurityAttributes {
         if (isForTls(name)) {
             return upper.endsWith("SSL");
         }
-        return name.startsWith("sasl.") ? upper.startsWith("SASL") : name.equals(PROTOCOL) || !upper.equals("PLAINTEXT");
+        return name.startsWith("sasl.")
+                ? upper.startsWith("SASL")
+                : name.equals(PROTOCOL) || !upper.equals("PLAINTEXT");
     }
 
     /**
@@ -48,7 +50,8 @@ public final class SecurityAttributes {
      * @param registry looks up a {@code tls-configuration-name}
      * @throws IllegalArgumentException if a value is missing or invalid. The message has no secret
      */
-    public static ClientSecurity map(String channel, Map<String, String> attributes, Function<String, TlsConfig> registry) {
+    public static ClientSecurity map(
+            String channel, Map<String, String> attributes, Function<String, TlsConfig> registry) {
         Options options = new Options(attributes);
         String protocol = options.text(PROTOCOL).orElse("PLAINTEXT");
         try {
@@ -56,7 +59,8 @@ public final class SecurityAttributes {
                 case "PLAINTEXT" -> ClientSecurity.plaintext();
                 case "SSL" -> ClientSecurity.ssl(TlsAttributes.map(options, registry));
                 case "SASL_PLAINTEXT" -> ClientSecurity.saslPlaintext(SaslAttributes.map(options));
-                case "SASL_SSL" -> ClientSecurity.saslSsl(TlsAttributes.map(options, registry), SaslAttributes.map(options));
+                case "SASL_SSL" ->
+                    ClientSecurity.saslSsl(TlsAttributes.map(options, registry), SaslAttributes.map(options));
                 default ->
                     throw new IllegalArgumentException(
                             PROTOCOL + " must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, not " + protocol);

@@ -27,8 +27,21 @@ final class TlsAttributes {
     private static final String VERSIONS = "ssl.enabled.protocols";
     private static final String CIPHERS = "ssl.cipher.suites";
 
-    static final Set<String> NAMES = Set.of(TRUST_TYPE, TRUST_FILE, TRUST_PASSWORD, TRUST_PEM, STORE_TYPE, STORE_FILE,
-            STORE_PASSWORD, CHAIN_PEM, KEY_PEM, KEY_PASSWORD, HOST_CHECK, NEWEST_VERSION, VERSIONS, CIPHERS);
+    static final Set<String> NAMES = Set.of(
+            TRUST_TYPE,
+            TRUST_FILE,
+            TRUST_PASSWORD,
+            TRUST_PEM,
+            STORE_TYPE,
+            STORE_FILE,
+            STORE_PASSWORD,
+            CHAIN_PEM,
+            KEY_PEM,
+            KEY_PASSWORD,
+            HOST_CHECK,
+            NEWEST_VERSION,
+            VERSIONS,
+            CIPHERS);
 
     /** The attributes that {@link #withTrust} reads. */
     static final Set<String> TRUST_NAMES = Set.of(TRUST_TYPE, TRUST_FILE, TRUST_PASSWORD, TRUST_PEM);
@@ -67,7 +80,8 @@ final class TlsAttributes {
         boolean isPem = isPem(options, STORE_TYPE);
         String keyPassword = options.exact(KEY_PASSWORD).orElse(null);
         if (options.text(KEY_PEM).isPresent() || options.text(CHAIN_PEM).isPresent()) {
-            return tls.withKeyPem(options.required(CHAIN_PEM, KEY_PEM), options.required(KEY_PEM, CHAIN_PEM), keyPassword);
+            return tls.withKeyPem(
+                    options.required(CHAIN_PEM, KEY_PEM), options.required(KEY_PEM, CHAIN_PEM), keyPassword);
         }
         Path file = options.text(STORE_FILE).map(Path::of).orElse(null);
         if (file == null) {

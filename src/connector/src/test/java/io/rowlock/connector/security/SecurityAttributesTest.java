@@ -27,7 +27,9 @@ class SecurityAttributesTest {
         assertThat(map()).hasToString("SASL_SSL with SCRAM-SHA-512");
         attributes.put("sasl.mechanism", "OAUTHBEARER");
         attributes.put("sasl.oauthbearer.token.endpoint.url", "https://127.0.0.1/token");
-        attributes.put("sasl.jaas.config", "a.OAuthBearerLoginModule required clientId='a' clientSecret='b' extension_pool='c';");
+        attributes.put(
+                "sasl.jaas.config",
+                "a.OAuthBearerLoginModule required clientId='a' clientSecret='b' extension_pool='c';");
         assertThat(map()).hasToString("SASL_SSL with OAUTHBEARER");
     }
 
@@ -55,6 +57,8 @@ class SecurityAttributesTest {
     })
     void anInvalidValueFailsWithoutASecret(String name, String value, String reason) {
         attributes.put(name, value);
-        assertThatThrownBy(this::map).hasMessageContainingAll("Channel c: ", reason).hasMessageNotContaining("hidden");
+        assertThatThrownBy(this::map)
+                .hasMessageContainingAll("Channel c: ", reason)
+                .hasMessageNotContaining("hidden");
     }
 }

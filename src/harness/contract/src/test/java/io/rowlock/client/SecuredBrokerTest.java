@@ -51,7 +51,9 @@ class SecuredBrokerTest {
     @Test
     void eachPasswordMechanismProducesAndConsumes() {
         for (SaslConfig sasl : List.of(
-                SaslConfig.plain(ALICE, SECRET), SaslConfig.scramSha256(ALICE, SECRET), SaslConfig.scramSha512(ALICE, SECRET))) {
+                SaslConfig.plain(ALICE, SECRET),
+                SaslConfig.scramSha256(ALICE, SECRET),
+                SaslConfig.scramSha512(ALICE, SECRET))) {
             SecuredClients.assertRoundTrip(client(trusting, sasl), "open-" + sasl);
             assertThat(ClientSecurity.saslSsl(trusting, sasl)).asString().doesNotContain(SECRET);
         }
@@ -75,13 +77,15 @@ class SecuredBrokerTest {
                 failure -> assertThat(failure)
                         .isInstanceOfSatisfying(
                                 RefusedException.class,
-                                denied -> assertThat(denied.errorCode()).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED)));
+                                denied -> assertThat(denied.errorCode())
+                                        .isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED)));
     }
 
     @Test
     void aMismatchNamesItsCause() throws Exception {
         SaslConfig sasl = SaslConfig.plain(ALICE, SECRET);
-        TlsConfig other = TlsConfig.defaults().withTrustedPem(TestCertificate.authority("CN=other").certificatePem());
+        TlsConfig other = TlsConfig.defaults()
+                .withTrustedPem(TestCertificate.authority("CN=other").certificatePem());
         assertRejected(client(other, sasl), "not signed by an authority");
         assertRejected(client(trusting, SaslConfig.oauthBearer(() -> "token")), "offers only [PLAIN");
     }
@@ -113,10 +117,16 @@ class SecuredBrokerTest {
                         .start();
                 SecuredClients own = new SecuredClients()) {
             String address = mutual.bootstrapServers();
-            TlsConfig anyName = TlsConfig.defaults().withTrustStore(trustStore, PASSWORD).withHostNameVerification(false);
+            TlsConfig anyName =
+                    TlsConfig.defaults().withTrustStore(trustStore, PASSWORD).withHostNameVerification(false);
             for (TlsConfig tls : List.of(
-                    anyName.withKeyStore(keyStore, PASSWORD, null), anyName.withKeyPem(bob.certificatePem(), bob.keyPem(), null))) {
-                assertThat(own.create(address, ClientSecurity.ssl(tls)).admin().topics().await().atMost(PATIENCE))
+                    anyName.withKeyStore(keyStore, PASSWORD, null),
+                    anyName.withKeyPem(bob.certificatePem(), bob.keyPem(), null))) {
+                assertThat(own.create(address, ClientSecurity.ssl(tls))
+                                .admin()
+                                .topics()
+                                .await()
+                                .atMost(PATIENCE))
                         .containsExactly("a");
             }
             assertRejected(own.create(address, ClientSecurity.ssl(anyName)), "rejected the handshake");

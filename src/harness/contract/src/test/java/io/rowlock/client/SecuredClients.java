@@ -38,7 +38,8 @@ final class SecuredClients implements AutoCloseable {
                 client -> readFirst(client, topic),
                 client -> client.admin().latestOffsets(List.of(new TopicPartition(topic, 0))));
         for (var operation : operations) {
-            check.accept(catchThrowable(() -> operation.apply(clients.get()).await().atMost(PATIENCE)));
+            check.accept(
+                    catchThrowable(() -> operation.apply(clients.get()).await().atMost(PATIENCE)));
         }
     }
 
@@ -49,7 +50,9 @@ final class SecuredClients implements AutoCloseable {
 
     private static Uni<IncomingRecord> readFirst(RowlockClient client, String topic) {
         ConsumerConfig config = ConsumerConfig.inGroup(topic).withAutoOffsetReset(OffsetReset.of("earliest"));
-        return client.consumer(config, Subscription.topics(List.of(topic))).records().toUni();
+        return client.consumer(config, Subscription.topics(List.of(topic)))
+                .records()
+                .toUni();
     }
 
     @Override

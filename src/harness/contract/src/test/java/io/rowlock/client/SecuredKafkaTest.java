@@ -48,10 +48,12 @@ class SecuredKafkaTest {
                     oauth,
                     SaslConfig.scramSha256("alice", "secret"),
                     SaslConfig.scramSha512("alice", "secret"))) {
-                SecuredClients.assertRoundTrip(clients.create(address, ClientSecurity.saslSsl(tls, sasl)), "with-" + sasl);
+                SecuredClients.assertRoundTrip(
+                        clients.create(address, ClientSecurity.saslSsl(tls, sasl)), "with-" + sasl);
             }
             SecuredClients.assertAllFail(
-                    () -> clients.create(address, ClientSecurity.saslSsl(tls, SaslConfig.scramSha512("alice", "wrong"))),
+                    () -> clients.create(
+                            address, ClientSecurity.saslSsl(tls, SaslConfig.scramSha512("alice", "wrong"))),
                     "with-PLAIN",
                     failure -> assertThat(failure).isInstanceOf(AuthenticationException.class));
             assertRenewsItsSession(clients, address, tls);
@@ -82,7 +84,8 @@ class SecuredKafkaTest {
                         "plain", "plain.PlainLoginModule required user_alice=\"secret\";",
                         "scram-sha-256", "scram.ScramLoginModule required;",
                         "scram-sha-512", "scram.ScramLoginModule required;",
-                        "oauthbearer", "oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub=\"kafka\";")
+                        "oauthbearer",
+                                "oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub=\"kafka\";")
                 .forEach((mechanism, entry) ->
                         settings.put("listener.name.sasl_ssl." + mechanism + ".sasl.jaas.config", MODULES + entry));
         return settings;
@@ -91,7 +94,8 @@ class SecuredKafkaTest {
     private static void createScramUser(String bootstrap) throws Exception {
         try (var admin = org.apache.kafka.clients.admin.Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512)) {
-                var credential = new UserScramCredentialUpsertion("alice", new ScramCredentialInfo(mechanism, 4096), "secret");
+                var credential =
+                        new UserScramCredentialUpsertion("alice", new ScramCredentialInfo(mechanism, 4096), "secret");
                 admin.alterUserScramCredentials(List.of(credential)).all().get();
             }
         }
@@ -100,7 +104,8 @@ class SecuredKafkaTest {
     /** A token for Kafka's default validator, which checks no signature. */
     private static String unsignedToken(int id) {
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
-        String claims = "{\"sub\":\"alice\",\"jti\":\"" + id + "\",\"exp\":" + (Instant.now().getEpochSecond() + 600) + "}";
+        String claims = "{\"sub\":\"alice\",\"jti\":\"" + id + "\",\"exp\":"
+                + (Instant.now().getEpochSecond() + 600) + "}";
         return base64.encodeToString(bytes("{\"alg\":\"none\"}")) + "." + base64.encodeToString(bytes(claims)) + ".";
     }
 }

@@ -45,7 +45,9 @@ public record InitialUser(String name, String password) {
             changes.upsert(name, algorithm.code(), iterations, salt, salted);
         }
         return store.<Map<String, ScramChanges.Result>>updateEntries(entries ->
-                        !replaces && entries.get(ScramUsers.KIND).names().contains(name) ? Map.of() : changes.applyTo(entries))
+                        !replaces && entries.get(ScramUsers.KIND).names().contains(name)
+                                ? Map.of()
+                                : changes.applyTo(entries))
                 .thenApply(this::report);
     }
 

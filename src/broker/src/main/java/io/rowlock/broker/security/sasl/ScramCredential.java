@@ -32,11 +32,7 @@ public final class ScramCredential {
 
     static ScramCredential ofSaltedPassword(ScramAlgorithm algorithm, int iterations, byte[] salt, byte[] salted) {
         return new ScramCredential(
-                algorithm,
-                iterations,
-                salt,
-                algorithm.hash(algorithm.clientKey(salted)),
-                algorithm.serverKey(salted));
+                algorithm, iterations, salt, algorithm.hash(algorithm.clientKey(salted)), algorithm.serverKey(salted));
     }
 
     static ScramCredential ofPassword(ScramAlgorithm algorithm, int iterations, byte[] salt, byte[] password) {

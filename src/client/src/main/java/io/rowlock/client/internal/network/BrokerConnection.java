@@ -34,7 +34,10 @@ public final class BrokerConnection {
     private static final String SOFTWARE_VERSION = "0.1";
 
     /** An open connection, the API versions of its broker, and its session if it uses SASL. */
-    private record Open(PeerConnection connection, BrokerApiVersions versions, @Nullable SaslSession session) {}
+    private record Open(
+            PeerConnection connection,
+            BrokerApiVersions versions,
+            @Nullable SaslSession session) {}
 
     private final BrokerAddress address;
     private final ClientConfig config;
@@ -104,7 +107,8 @@ public final class BrokerConnection {
             SaslSession session = broker.session();
             CompletionStage<ApiMessage> response = session == null
                     ? broker.connection().send(api.key(), version, request, limit)
-                    : session.ready().thenCompose(ready -> broker.connection().send(api.key(), version, request, limit));
+                    : session.ready()
+                            .thenCompose(ready -> broker.connection().send(api.key(), version, request, limit));
             return loop.onLoop(response).thenApply(type::cast);
         });
     }

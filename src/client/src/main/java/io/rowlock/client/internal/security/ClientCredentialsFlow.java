@@ -49,7 +49,8 @@ public final class ClientCredentialsFlow implements OAuthBearerMechanism.Tokens 
         this.endpoint = endpoint;
         String credentials = URLEncoder.encode(clientId, UTF_8) + ":" + URLEncoder.encode(clientSecret, UTF_8);
         this.authorization = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
-        this.form = "grant_type=client_credentials" + (scope == null ? "" : "&scope=" + URLEncoder.encode(scope, UTF_8));
+        this.form =
+                "grant_type=client_credentials" + (scope == null ? "" : "&scope=" + URLEncoder.encode(scope, UTF_8));
         this.tls = tls;
     }
 
@@ -119,10 +120,10 @@ public final class ClientCredentialsFlow implements OAuthBearerMechanism.Tokens 
             throw new RetriableClientException(describe("responded with status " + status), null);
         }
         // Only the error code is quoted. The rest of the response could repeat the request.
-        String code = parse(http.getErrorStream()).getValue("error") instanceof String error
-                        && error.matches("[a-z_]{1,40}")
-                ? " (" + error + ")"
-                : "";
+        String code =
+                parse(http.getErrorStream()).getValue("error") instanceof String error && error.matches("[a-z_]{1,40}")
+                        ? " (" + error + ")"
+                        : "";
         throw ApiAccess.get().authenticationFailed(describe("rejected the request with status " + status + code), null);
     }
 

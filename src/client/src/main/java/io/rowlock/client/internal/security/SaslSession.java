@@ -69,16 +69,23 @@ public final class SaslSession {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Scheduler.Timer deadline = loop.schedule(
                 timeout,
-                () -> fail(done, new RetriableClientException(describe("timed out after " + timeout.toMillis() + " ms"), null)));
+                () -> fail(
+                        done,
+                        new RetriableClientException(describe("timed out after " + timeout.toMillis() + " ms"), null)));
         Conversation conversation = mechanism.start();
-        CompletionStage<Long> lifetimeMs = send(ApiKey.SASL_HANDSHAKE, new SaslHandshakeRequest().setMechanism(mechanism.name()))
+        CompletionStage<Long> lifetimeMs = send(
+                        ApiKey.SASL_HANDSHAKE, new SaslHandshakeRequest().setMechanism(mechanism.name()))
                 .thenAccept(response -> checkHandshake((SaslHandshakeResponse) response))
                 .thenCompose(accepted -> loop.runOnWorker(conversation::first))
                 .thenCompose(first -> exchange(conversation, first));
         ClientLoop.whenDone(lifetimeMs, (millis, failure) -> {
             deadline.cancel();
             if (failure instanceof AuthenticationException rejection) {
-                fail(done, ApiAccess.get().authenticationFailed(describe("failed: " + rejection.getMessage()), rejection.getCause()));
+                fail(
+                        done,
+                        ApiAccess.get()
+                                .authenticationFailed(
+                                        describe("failed: " + rejection.getMessage()), rejection.getCause()));
             } else if (failure != null) {
                 fail(done, failure);
             } else {

@@ -99,7 +99,8 @@ public final class ScramMechanism implements Mechanism {
                     algorithm.saltedPassword(password.getBytes(UTF_8), decode(serverFirst.group("salt")), iterations);
             // "biws" is the header "n,," in Base64.
             String clientFinal = "c=biws,r=" + combinedNonce;
-            byte[] authMessage = String.join(",", clientFirst, serverFirst.group(), clientFinal).getBytes(UTF_8);
+            byte[] authMessage = String.join(",", clientFirst, serverFirst.group(), clientFinal)
+                    .getBytes(UTF_8);
             byte[] proof = algorithm.clientKey(salted);
             ScramAlgorithm.xorInto(proof, algorithm.hmac(algorithm.hash(proof), authMessage));
             expectedSignature = algorithm.hmac(algorithm.serverKey(salted), authMessage);

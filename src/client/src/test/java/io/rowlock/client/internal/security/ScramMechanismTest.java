@@ -34,7 +34,8 @@ class ScramMechanismTest {
     void sendsTheProofAndAcceptsTheSignature() {
         assertThat(login.next(SERVER_FIRST))
                 .isEqualTo(bytes("c=biws,r=" + NONCE + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ="));
-        assertThat(login.next(bytes("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="))).isNull();
+        assertThat(login.next(bytes("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=")))
+                .isNull();
     }
 
     @ParameterizedTest
@@ -47,7 +48,12 @@ class ScramMechanismTest {
     }
 
     @ParameterizedTest
-    @CsvSource({NONCE + ", 4095, 4095 iterations", NONCE + ", 16385, 16385 iterations", "other, 4096, nonce", CLIENT_NONCE + ", 4096, nonce"})
+    @CsvSource({
+        NONCE + ", 4095, 4095 iterations",
+        NONCE + ", 16385, 16385 iterations",
+        "other, 4096, nonce",
+        CLIENT_NONCE + ", 4096, nonce"
+    })
     void rejectsAnUnsafeChallenge(String nonce, int iterations, String reason) {
         assertThatThrownBy(() -> login.next(bytes("r=" + nonce + ",s=c2FsdA==,i=" + iterations)))
                 .isInstanceOf(AuthenticationException.class)
