@@ -106,7 +106,7 @@ public final class TlsConfig {
             throw new IllegalArgumentException("an SSLContext cannot be combined with other trust or key material");
         }
         // Parses the PEM texts, so that a mistake fails here.
-        nextKeys.apply(nextTrust.apply(SslContextBuilder.forClient()));
+        SslContextBuilder unused = nextKeys.apply(nextTrust.apply(SslContextBuilder.forClient()));
         return new TlsConfig(null, nextTrust, nextKeys, protocols, cipherSuites, verifiesHostName);
     }
 

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.internal.RetriableClientException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class ClientCredentialsFlowTest {
 
-    private final HttpServer endpoint = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer endpoint =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
     ClientCredentialsFlowTest() throws IOException {}
