@@ -1,0 +1,47 @@
+package io.rowlock.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.testkit.project.ProjectLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lints test scripts with Ruff and ESLint. List each new script here. */
+class ScriptLintTest {
+    private static final Path SOURCES = ProjectLayout.root().resolve("src/harness/systemtest/src/test");
+
+    @ParameterizedTest
+    @ValueSource(strings = "python/secured.py")
+    void ruffAccepts(String script) {
+        RequiredTool.isThere(RequiredTool.isOnPath("ruff"), "ruff", "conda-forge or PyPI: ruff");
+        String file = SOURCES.resolve(script).toString();
+
+        CommandResult result = CommandResult.of(
+                List.of("ruff", "check", "--isolated", "--no-cache", "--select=E,F,W,B", "--line-length=120", file),
+                "");
+
+        assertThat(result.exitCode()).as(result::toString).isZero();
+    }
+
+    /** ESLint skips files outside its working directory, so the script is its standard input. */
+    @ParameterizedTest
+    @ValueSource(strings = {"javascript/kafkajs/secured.js", "javascript/eslint/eslint.config.js"})
+    void eslintAccepts(String script) throws IOException {
+        Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
+        List<String> command = List.of(
+                "node",
+                installed.resolve("node_modules/eslint/bin/eslint.js").toString(),
+                "--config=" + installed.resolve("eslint.config.js"),
+                "--max-warnings=0",
+                "--stdin");
+
+        CommandResult result = CommandResult.of(command, Files.readString(SOURCES.resolve(script)));
+
+        assertThat(result.exitCode()).as(result::toString).isZero();
+    }
+}
