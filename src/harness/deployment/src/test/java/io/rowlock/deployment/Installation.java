@@ -66,7 +66,8 @@ final class Installation implements AutoCloseable {
                 replicas: [{name: rowlock, count: %d}]
                 patches:
                   - target: {kind: StatefulSet, name: rowlock}
-                    patch: '[{op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 200m}]'
+                    patch: |
+                      - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 200m}
                 """.formatted(files.relativize(overlay), PodImages.TAG, nodes));
         kubectl("apply", "--kustomize=" + files);
         awaitRollout();
