@@ -15,6 +15,9 @@ limits=()
 memory=$(limit memory.max memory/memory.limit_in_bytes)
 [ -z "$memory" ] || limits+=("-XX:MaxDirectMemorySize=$((memory * 30 / 100))")
 
+# Returns freed direct buffers to the kernel at once. By default, glibc raises this threshold and retains buffers of up to 32 MiB.
+[ -z "$memory" ] || export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-1048576}
+
 # Each CPU adds threads, a buffer arena and malloc arenas. Sized for 64 CPUs, a node under load exceeds 1 GiB.
 cpus=
 if [[ ${CPU_REQUEST:-} =~ ^[1-9][0-9]*$ ]]; then
