@@ -41,6 +41,12 @@ import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
@@ -53,6 +59,10 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * One call of every method of the admin client that is served, and what it answers: each is a method of the same name here. What stands behind one is tested
@@ -111,6 +121,37 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         assertThat(Clients.get(admin.listTopics().namesToListings()).get(topic))
                 .satisfies(listing -> assertThat(listing.topicId())
                         .isEqualTo(description(topic).topicId()));
+    }
+
+    void createAcls() {
+        AclBinding acl = createAcl();
+        assertThat(acls(acl.toFilter())).containsExactly(acl);
+    }
+
+    void describeAcls() {
+        AclBinding acl = createAcl();
+        ResourcePatternFilter covering =
+                new ResourcePatternFilter(ResourceType.TOPIC, topic + "-suffix", PatternType.MATCH);
+        assertThat(acls(new AclBindingFilter(covering, AccessControlEntryFilter.ANY)))
+                .contains(acl);
+    }
+
+    void deleteAcls() {
+        AclBinding acl = createAcl();
+        assertThat(Clients.get(admin.deleteAcls(List.of(acl.toFilter())).all())).containsExactly(acl);
+        assertThat(acls(acl.toFilter())).isEmpty();
+    }
+
+    private AclBinding createAcl() {
+        AclBinding acl = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, topic, PatternType.PREFIXED),
+                new AccessControlEntry("User:any", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        Clients.done(admin.createAcls(List.of(acl)).all());
+        return acl;
+    }
+
+    private List<AclBinding> acls(AclBindingFilter filter) {
+        return List.copyOf(Clients.get(admin.describeAcls(filter).values()));
     }
 
     void listOffsets() {

@@ -12,14 +12,6 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 
 /** One call of every method of the admin client that asks for what is not served, by the method's name. */
 final class AdminRefusals {
@@ -28,9 +20,6 @@ final class AdminRefusals {
         Collection<? extends KafkaFuture<?>> on(Admin admin, TopicPartition at);
     }
 
-    private static final AclBinding ACL = new AclBinding(
-            new ResourcePattern(ResourceType.TOPIC, "any", PatternType.LITERAL),
-            new AccessControlEntry("User:any", "*", AclOperation.READ, AclPermissionType.ALLOW));
 
     private static final Map<String, Call> TRANSACTIONS = Map.of(
             "abortTransaction",
@@ -65,14 +54,8 @@ final class AdminRefusals {
                     .partitionsToOffsetInfo("any")));
 
     private static final Map<String, Call> SECURITY = Map.of(
-            "createAcls",
-            (admin, at) -> admin.createAcls(List.of(ACL)).values().values(),
             "createDelegationToken",
             (admin, at) -> List.of(admin.createDelegationToken().delegationToken()),
-            "deleteAcls",
-            (admin, at) -> admin.deleteAcls(List.of(ACL.toFilter())).values().values(),
-            "describeAcls",
-            (admin, at) -> List.of(admin.describeAcls(AclBindingFilter.ANY).values()),
             "describeDelegationToken",
             (admin, at) -> List.of(admin.describeDelegationToken().delegationTokens()),
             "expireDelegationToken",

@@ -88,6 +88,7 @@ class ClientMethodsTest {
     @ParameterizedTest
     @MethodSource("adminMethods")
     void admin(String method) {
+        assumeTrue(Target.current() == Target.ROWLOCK || !method.endsWith("Acls"), "this Kafka has no authorizer");
         Optional<AdminRefusals.Call> refused = AdminRefusals.of(method);
         if (refused.isEmpty()) {
             works(adminCalls(), method);

@@ -88,7 +88,6 @@ class KafkaToolListTest {
         all.put("@group", group);
         all.put("@bootstrap", server.bootstrap());
         all.put("@server", "--bootstrap-server " + server.bootstrap());
-        all.put("@acls", Target.current() == Target.KAFKA ? "True" : "False");
         all.put(
                 "@log",
                 server.dataDirectory()
@@ -132,6 +131,7 @@ class KafkaToolListTest {
             return; // A program that needs no broker, or is one.
         }
         assumeTrue(Target.current() == Target.ROWLOCK || !verdict.equals("refused"));
+        assumeTrue(Target.current() == Target.ROWLOCK || !tool.endsWith(".AclCommand"), "this Kafka has no authorizer");
         String[] words = replaced(arguments).split(" ");
         String expected = says == null ? "" : replaced(says);
         Lock turn = tool.endsWith(".ClientCompatibilityTest") ? processors.writeLock() : processors.readLock();

@@ -44,11 +44,8 @@ final class NotServedApis {
                             ApiKeys.STREAMS_GROUP_DESCRIBE,
                             ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE)),
             entry(
-                    "authentication and authorization are not supported",
+                    "delegation tokens are not supported",
                     List.of(
-                            ApiKeys.DESCRIBE_ACLS,
-                            ApiKeys.CREATE_ACLS,
-                            ApiKeys.DELETE_ACLS,
                             ApiKeys.CREATE_DELEGATION_TOKEN,
                             ApiKeys.RENEW_DELEGATION_TOKEN,
                             ApiKeys.EXPIRE_DELEGATION_TOKEN,
