@@ -11,11 +11,20 @@ import io.rowlock.broker.cluster.rules.LeaderIsolation;
 import io.rowlock.broker.cluster.store.FeatureLevelsContract;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.PatternType;
+import io.rowlock.broker.security.acl.Permission;
+import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +92,28 @@ class PostgresLeadershipTest extends FeatureLevelsContract {
                     """, row -> row.getBoolean(1)))
                     .isNotEmpty()
                     .containsOnly(true);
+        }
+    }
+
+    @Test
+    void aViewShowsTheStoredAcls() throws SQLException {
+        join(1);
+        Acl acl = new Acl(
+                ResourceType.TOPIC,
+                PatternType.PREFIXED,
+                "a,\"b",
+                "User:c",
+                "10.0.0.0/8",
+                AclOperation.READ,
+                Permission.DENY);
+        Wait.result(store.updateEntries(entries -> AclRules.create(entries, List.of(acl))));
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "SELECT concat_ws(' ', resource_type, pattern_type, resource_name, principal, host, operation, permission)"
+                                + " FROM rowlock.v_acls")) {
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getString(1)).isEqualTo("TOPIC PREFIXED a,\"b User:c 10.0.0.0/8 READ DENY");
         }
     }
 
