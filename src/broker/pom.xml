@@ -81,6 +81,19 @@
           <artifactId>kafka-clients</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- StandardAuthorizer is the reference for ACL decisions. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-metadata</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.apache.kafka</groupId>
+              <artifactId>kafka-raft</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>
