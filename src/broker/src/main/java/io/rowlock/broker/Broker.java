@@ -199,7 +199,7 @@ public final class Broker {
         this.authorizer = new Authorizer(
                 metadata::image,
                 new Authorizer.Settings(settings.superUsers(), settings.allowEveryoneIfNoAclFound()),
-                () -> RestoreLock.isLocked(metadata.image()),
+                RestoreLock::isLocked,
                 new AuditLog(ports.clock()));
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
         this.partitionServices = new PartitionServices(config, ports, stores, lease, threads, directory, liveSettings);
@@ -400,6 +400,9 @@ public final class Broker {
     /** A listener for clients, not started yet. */
     public KafkaListener listener(Vertx vertx, RunningBroker.Address address) {
         authenticator.enable(address.security().saslMechanisms());
+        if (address.security().authenticates()) {
+            authorizer.alwaysEnforce();
+        }
         description.addClientListener(address.name(), address.host(), address.port());
         TcpServer.Settings settings = new TcpServer.Settings(
                 address.host(),

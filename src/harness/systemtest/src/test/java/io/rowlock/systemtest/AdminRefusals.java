@@ -20,7 +20,6 @@ final class AdminRefusals {
         Collection<? extends KafkaFuture<?>> on(Admin admin, TopicPartition at);
     }
 
-
     private static final Map<String, Call> TRANSACTIONS = Map.of(
             "abortTransaction",
             (admin, at) -> List.of(admin.abortTransaction(new AbortTransactionSpec(at, 1, (short) 0, 0))

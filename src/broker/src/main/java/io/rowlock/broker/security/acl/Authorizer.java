@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,17 +26,23 @@ public final class Authorizer {
 
     private final Supplier<MetadataImage> image;
     private final Settings settings;
-    private final BooleanSupplier superUsersOnly;
+    private final Predicate<MetadataImage> superUsersOnly;
     private final AuditLog audit;
     private final Map<ApiKey, LongAdder> denials = new ConcurrentHashMap<>();
+    private volatile boolean alwaysEnforced;
 
     /** @param superUsersOnly true while the stored ACLs cannot be trusted; called for each request */
     public Authorizer(
-            Supplier<MetadataImage> image, Settings settings, BooleanSupplier superUsersOnly, AuditLog audit) {
+            Supplier<MetadataImage> image, Settings settings, Predicate<MetadataImage> superUsersOnly, AuditLog audit) {
         this.image = image;
         this.settings = settings;
         this.superUsersOnly = superUsersOnly;
         this.audit = audit;
+    }
+
+    /** For a node with a listener that authenticates. Its declaration leaves the image if it is unregistered while it still runs. */
+    public void alwaysEnforce() {
+        alwaysEnforced = true;
     }
 
     /** @param client null if the address is unknown */
@@ -47,11 +53,11 @@ public final class Authorizer {
     /** Returns the ACLs that apply now, or null if ACLs are not enforced. */
     @Nullable
     AclSet enforcedAcls() {
-        if (superUsersOnly.getAsBoolean()) {
+        MetadataImage now = image.get();
+        if (superUsersOnly.test(now)) {
             return AclSet.DENY_ALL;
         }
-        MetadataImage now = image.get();
-        return AuthorizationMode.isEnforced(now) ? AclSet.in(now) : null;
+        return alwaysEnforced || AuthorizationMode.isEnforced(now) ? AclSet.in(now) : null;
     }
 
     Settings settings() {

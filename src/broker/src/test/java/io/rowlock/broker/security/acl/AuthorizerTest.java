@@ -22,7 +22,7 @@ class AuthorizerTest {
     private MetadataImage image = MetadataImage.EMPTY;
     private boolean superUsersOnly;
     private final Authorizer authorizer =
-            TestAuthorizer.of(() -> image, new Authorizer.Settings(Set.of("User:root"), true), () -> superUsersOnly);
+            TestAuthorizer.of(() -> image, new Authorizer.Settings(Set.of("User:root"), true), any -> superUsersOnly);
     private final ConnectionAuthorizer connection =
             authorizer.forConnection(new InetSocketAddress(NetUtil.LOCALHOST6, 1));
 
@@ -47,6 +47,13 @@ class AuthorizerTest {
         assertThat(mayRead(connection, Principal.user("root"))).isTrue();
         superUsersOnly = false;
         assertThat(mayRead(connection, ALICE)).isTrue();
+    }
+
+    @Test
+    void aNodeThatAuthenticatesEnforcesAclsWithoutItsDeclaration() {
+        Authorizer strict = TestAuthorizer.of(() -> image, new Authorizer.Settings(Set.of(), false), any -> false);
+        strict.alwaysEnforce();
+        assertThat(mayRead(strict.forConnection(null), ALICE)).isFalse();
     }
 
     @Test

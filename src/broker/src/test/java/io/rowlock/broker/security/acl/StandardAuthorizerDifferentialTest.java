@@ -89,7 +89,7 @@ class StandardAuthorizerDifferentialTest {
         boolean allowIfNoAcl = random.nextBoolean();
         MetadataImage image = TestAuthorizer.enforcing(acls);
         Authorizer ours =
-                TestAuthorizer.of(() -> image, new Authorizer.Settings(Set.of(SUPER_USER), allowIfNoAcl), () -> false);
+                TestAuthorizer.of(() -> image, new Authorizer.Settings(Set.of(SUPER_USER), allowIfNoAcl), any -> false);
         try (Metrics metrics = new Metrics();
                 StandardAuthorizer kafka = new StandardAuthorizer()) {
             kafka.configure(Map.of("super.users", SUPER_USER, "allow.everyone.if.no.acl.found", "" + allowIfNoAcl));

@@ -9,7 +9,7 @@ import io.rowlock.ports.SystemRandom;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -17,11 +17,12 @@ import java.util.stream.Collectors;
 public final class TestAuthorizer {
 
     public static final Authorizer NOT_ENFORCED =
-            of(() -> MetadataImage.EMPTY, new Authorizer.Settings(Set.of(), false), () -> false);
+            of(() -> MetadataImage.EMPTY, new Authorizer.Settings(Set.of(), false), image -> false);
 
     private TestAuthorizer() {}
 
-    static Authorizer of(Supplier<MetadataImage> image, Authorizer.Settings settings, BooleanSupplier superUsersOnly) {
+    static Authorizer of(
+            Supplier<MetadataImage> image, Authorizer.Settings settings, Predicate<MetadataImage> superUsersOnly) {
         return new Authorizer(image, settings, superUsersOnly, new AuditLog(new SystemClock()));
     }
 
