@@ -84,7 +84,15 @@ postgresql:
     storage:
       size: 20Gi
 
-# A load balancer for each node, for clients outside Kubernetes. Every client that reaches one has full access.
+# SASL_SSL and ACLs for clients. Without this, every client that reaches a node has full access.
+security:
+  enabled: false
+  # A secret with the keys username and password, for the first administrator.
+  adminSecret: rowlock-admin
+  # A secret with the keys tls.crt and tls.key, from cert-manager or from you. Nodes reload it when it changes.
+  tlsSecret: rowlock-tls
+
+# A load balancer for each node, for clients outside Kubernetes. It has the same security as the clients' listener inside.
 external:
   enabled: false
   # Required. Node 0 advertises rowlock-0.<domain>:9094. external-dns creates these names, or you do.

@@ -35,6 +35,9 @@
 {{- if ne .Values.postgresql.mode "embedded" }}
 {{ include "rowlock.postgresqlEnvironment" . }}
 {{- end }}
+{{- if .Values.security.enabled }}
+{{ include "rowlock.securityEnvironment" . }}
+{{- end }}
 {{- if .Values.external.enabled }}
 {{ include "rowlock.externalEnvironment" . }}
 {{- end }}
@@ -63,12 +66,35 @@
   {{- include "rowlock.fromSecret" (list . "password") | nindent 2 }}
 {{- end }}
 
-{{/* The node expands POD_NAME here, because a Kustomize patch puts these variables before all others. */}}
+{{/* The Kustomize component "plaintext" removes these variables. */}}
+{{- define "rowlock.securityEnvironment" -}}
+- name: ROWLOCK_LISTENERS_CLIENT_PROTOCOL
+  value: SASL_SSL
+- name: ROWLOCK_LISTENERS_CLIENT_TLS_CONFIGURATION_NAME
+  value: kafka
+- name: QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT
+  value: /tls/tls.crt
+- name: QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_KEY
+  value: /tls/tls.key
+{{- range $key := list "username" "password" }}
+- name: ROWLOCK_SECURITY_ADMIN_{{ upper $key }}
+  valueFrom:
+    secretKeyRef:
+      name: {{ $.Values.security.adminSecret }}
+      key: {{ $key }}
+{{- end }}
+{{- end }}
+
+{{/* The node expands the references here, because a Kustomize patch puts these variables before all others. */}}
 {{- define "rowlock.externalEnvironment" -}}
 - name: ROWLOCK_LISTENERS_EXTERNAL_HOST
   value: 0.0.0.0
 - name: ROWLOCK_LISTENERS_EXTERNAL_PORT
   value: "9094"
+- name: ROWLOCK_LISTENERS_EXTERNAL_PROTOCOL
+  value: ${ROWLOCK_LISTENERS_CLIENT_PROTOCOL:PLAINTEXT}
+- name: ROWLOCK_LISTENERS_EXTERNAL_TLS_CONFIGURATION_NAME
+  value: ${ROWLOCK_LISTENERS_CLIENT_TLS_CONFIGURATION_NAME:}
 - name: ROWLOCK_LISTENERS_EXTERNAL_ADVERTISED_HOST
   value: ${POD_NAME}.{{ required "Set external.domain to the DNS domain of the load balancers" .Values.external.domain }}
 {{- end }}

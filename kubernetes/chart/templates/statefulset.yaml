@@ -133,6 +133,11 @@ spec:
               mountPath: /var/lib/rowlock
             - name: tmp
               mountPath: /tmp
+            {{- if .Values.security.enabled }}
+            - name: tls
+              mountPath: /tls
+              readOnly: true
+            {{- end }}
             {{- with .Values.volumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -140,6 +145,11 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
+        {{- if .Values.security.enabled }}
+        - name: tls
+          secret:
+            secretName: {{ .Values.security.tlsSecret }}
+        {{- end }}
         {{- with .Values.volumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -14,6 +14,10 @@ spec:
               value: 0.0.0.0
             - name: ROWLOCK_LISTENERS_EXTERNAL_PORT
               value: "9094"
+            - name: ROWLOCK_LISTENERS_EXTERNAL_PROTOCOL
+              value: ${ROWLOCK_LISTENERS_CLIENT_PROTOCOL:PLAINTEXT}
+            - name: ROWLOCK_LISTENERS_EXTERNAL_TLS_CONFIGURATION_NAME
+              value: ${ROWLOCK_LISTENERS_CLIENT_TLS_CONFIGURATION_NAME:}
             - name: ROWLOCK_LISTENERS_EXTERNAL_ADVERTISED_HOST
               value: ${POD_NAME}.kafka.example.com
           ports:

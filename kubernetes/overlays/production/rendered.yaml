@@ -280,6 +280,24 @@ spec:
                 secretKeyRef:
                   name: rowlock-db-app
                   key: password
+            - name: ROWLOCK_LISTENERS_CLIENT_PROTOCOL
+              value: SASL_SSL
+            - name: ROWLOCK_LISTENERS_CLIENT_TLS_CONFIGURATION_NAME
+              value: kafka
+            - name: QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT
+              value: /tls/tls.crt
+            - name: QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_KEY
+              value: /tls/tls.key
+            - name: ROWLOCK_SECURITY_ADMIN_USERNAME
+              valueFrom:
+                secretKeyRef:
+                  name: rowlock-admin
+                  key: username
+            - name: ROWLOCK_SECURITY_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: rowlock-admin
+                  key: password
             - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
               value: "80000"
             - name: ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR
@@ -342,10 +360,16 @@ spec:
               mountPath: /var/lib/rowlock
             - name: tmp
               mountPath: /tmp
+            - name: tls
+              mountPath: /tls
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
+        - name: tls
+          secret:
+            secretName: rowlock-tls
   volumeClaimTemplates:
     - metadata:
         name: data

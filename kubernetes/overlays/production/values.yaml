@@ -1,4 +1,6 @@
 antiAffinity: required
+security:
+  enabled: true
 postgresql:
   mode: existing
 resources:

@@ -16,7 +16,9 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +52,15 @@ class KubernetesTest {
         }
     }
 
-    /** A user's overlay on top of {@code production}. */
     private static Path withExternalAccess() throws IOException {
-        Path own = Files.createDirectories(ProjectLayout.root().resolve("src/harness/deployment/target/overlay"));
+        return productionWith("external");
+    }
+
+    /** A user's overlay on top of {@code production}. */
+    private static Path productionWith(String... components) throws IOException {
+        Path own = Files.createDirectories(
+                ProjectLayout.root().resolve("src/harness/deployment/target/overlay-" + String.join("-", components)));
+        Path directory = own.relativize(OVERLAYS.resolveSibling("components"));
         Files.writeString(own.resolve("kustomization.yaml"), """
                 apiVersion: kustomize.config.k8s.io/v1beta1
                 kind: Kustomization
@@ -62,11 +70,10 @@ class KubernetesTest {
                       release: kube-prometheus-stack
                 resources:
                   - %s
-                components:
-                  - %s
+                components: %s
                 """.formatted(
                         own.relativize(OVERLAYS.resolve("production")),
-                        own.relativize(ProjectLayout.root().resolve("kubernetes/components/external"))));
+                        Stream.of(components).map(directory::resolve).toList()));
         return own;
     }
 
@@ -161,14 +168,28 @@ class KubernetesTest {
     }
 
     @Test
+    void thePlaintextComponentNeedsNeitherSecret() throws IOException {
+        assertThat(Manifests.of(productionWith("plaintext")).nodes().toString())
+                .doesNotContain("rowlock-admin", "rowlock-tls", "/tls", "SASL_SSL", "_TLS_");
+    }
+
+    @Test
     void aNodeAcceptsItsEnvironmentAndPassesItsProbes() throws Exception {
-        Manifests manifests = Manifests.of(withExternalAccess());
+        runPod(Manifests.of(withExternalAccess()), "SASL_SSL");
+    }
+
+    @LongTier
+    @Test
+    void thePlaintextComponentOpensBothListeners() throws Exception {
+        runPod(Manifests.of(productionWith("external", "plaintext")), "PLAINTEXT");
+    }
+
+    private static void runPod(Manifests manifests, String protocol) throws Exception {
         V1StatefulSet nodes = manifests.nodes();
         Path home = Machine.freshDirectory("kubernetes-pod");
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
-                ContainerNode pod = new ContainerNode(
-                        home.resolve("node"), PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres)))) {
-            pod.start();
+                ContainerNode pod = new ContainerNode(home.resolve("node"), environment(manifests, postgres, home))) {
+            pod.launch();
             V1Container container = Manifests.container(nodes);
             for (V1Probe probe :
                     List.of(container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())) {
@@ -176,7 +197,8 @@ class KubernetesTest {
                 Wait.await(path + " passes")
                         .atMost(Machine.PATIENCE)
                         .pollInterval(Machine.PAUSE)
-                        .until(() -> Machine.isUp(pod.httpPort(), path));
+                        .until(() -> !pod.isAlive() || Machine.isUp(pod.httpPort(), path));
+                assertThat(pod.isAlive()).as(pod::output).isTrue();
             }
             // The node is ready before it logs that.
             Wait.await("it is node 0")
@@ -185,16 +207,43 @@ class KubernetesTest {
                     .until(() -> pod.standardOutput().contains("Rowlock node 0"));
             pod.assertKnowsItsSettings();
 
-            assertThat(CommandResult.of(List.of("kcat", "-m", "60", "-b", pod.bootstrap(), "-L"), "")
-                            .expectSuccess()
-                            .out())
+            assertThat(metadata(pod.bootstrap(), protocol, postgres.access(), home))
                     .contains("broker 0 at " + externalNames(manifests).get("rowlock-0") + ":9094");
-            assertThat(CommandResult.of(List.of("kcat", "-m", "60", "-b", pod.internalBootstrap(), "-L"), "")
-                            .expectSuccess()
-                            .out())
+            assertThat(metadata(pod.internalBootstrap(), protocol, postgres.access(), home))
                     .contains("broker 0 at rowlock-0.logs.svc:");
             assertThat(rack(postgres.access())).isEqualTo("zone-a");
         }
+    }
+
+    /** Returns the pod's variables, with {@code home} in place of the volume that has the certificate. */
+    private static Map<String, String> environment(Manifests manifests, PostgresServer postgres, Path home)
+            throws Exception {
+        TestCertificate authority = TestCertificate.authority("CN=authority");
+        TestCertificate node = authority.issue("CN=node");
+        Files.writeString(home.resolve("ca.crt"), authority.certificatePem());
+        Files.writeString(home.resolve("tls.crt"), node.certificatePem());
+        Files.writeString(home.resolve("tls.key"), node.keyPem());
+        Map<String, String> environment = PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres));
+        Manifests.container(manifests.nodes()).getVolumeMounts().stream()
+                .filter(mount -> mount.getName().equals("tls"))
+                .forEach(mount ->
+                        environment.replaceAll((name, value) -> value.replace(mount.getMountPath() + "/", home + "/")));
+        return environment;
+    }
+
+    /** All secrets of the test have the same values, so the administrator has PostgreSQL's credentials. */
+    private static String metadata(String bootstrap, String protocol, PostgresAccess admin, Path home) {
+        List<String> command = List.of(
+                "kcat",
+                "-L",
+                "-m60",
+                "-b" + bootstrap,
+                "-Xsecurity.protocol=" + protocol,
+                "-Xssl.ca.location=" + home.resolve("ca.crt"),
+                "-Xsasl.mechanism=SCRAM-SHA-512",
+                "-Xsasl.username=" + admin.user(),
+                "-Xsasl.password=" + admin.password());
+        return CommandResult.of(command, "").expectSuccess().out();
     }
 
     private static String rack(PostgresAccess postgres) throws SQLException {
