@@ -2,6 +2,7 @@ package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.Brokers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.Producer;
@@ -22,12 +23,17 @@ final class Traffic implements AutoCloseable {
 
     /** Writes one record to each partition, pauses, and so on until it is closed. */
     Traffic(Brokers server, String topic, int partitions, Duration pause) {
+        this(server, Map.of(), topic, partitions, pause);
+    }
+
+    /** @param settings for the producer, such as its credentials */
+    Traffic(Brokers server, Map<String, Object> settings, String topic, int partitions, Duration pause) {
         this.topic = topic;
         this.pause = pause;
         this.partitions = partitions;
-        this.producer = Clients.producer(
-                server,
-                Map.of("delivery.timeout.ms", 300_000, "max.block.ms", 300_000, "reconnect.backoff.max.ms", 200));
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putAll(Map.of("delivery.timeout.ms", 300_000, "max.block.ms", 300_000, "reconnect.backoff.max.ms", 200));
+        this.producer = Clients.producer(server, all);
         this.thread = new Thread(this::run, "traffic");
         thread.start();
     }
