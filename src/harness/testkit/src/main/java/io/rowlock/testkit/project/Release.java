@@ -14,7 +14,10 @@ public final class Release {
 
     /** A file that {@code src/harness/release/record} wrote. */
     public static Path file(String name) {
-        return ProjectLayout.root().resolve("src/harness/release").resolve(COMMIT).resolve(name);
+        return ProjectLayout.root()
+                .resolve("src/harness/release")
+                .resolve(COMMIT)
+                .resolve(name);
     }
 
     /** The lines of such a file. */
