@@ -289,7 +289,7 @@ class PostgresElectionTest {
         join(1);
         Wait.result(store.reportConnectionRefused(1, epoch(1), 2, epoch(2)));
         Wait.result(store.reportConnectionRefused(3, epoch(3), 2, epoch(2)));
-        assertThat(TestDatabase.ask(dataSource, "SELECT cause || ' ' || deposed_by FROM rowlock.v_depositions"))
+        assertThat(TestDatabase.ask(dataSource, "SELECT cause || ' ' || fenced_by FROM rowlock.v_fencings"))
                 .isEqualTo("REFUSED 3");
         Wait.result(store.register(new NodeRegistration(1, new UUID(1, 1), null, Map.of(), TTL)
                 .with(DirectoryState.mayLack(true, Set.of()))));
