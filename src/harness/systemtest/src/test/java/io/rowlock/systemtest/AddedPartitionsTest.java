@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Partitions added to topics by the stock admin client, also under clients that run. */
+/** Tests adding partitions with the stock admin client, also while clients run. */
 @ExtendWith(SharedBroker.class)
 @Proves(
         client = "kafka-clients",
@@ -107,14 +107,15 @@ class AddedPartitionsTest {
 
     @ParameterizedTest
     @MethodSource("refusedWishes")
-    void whatCannotBeIsRefusedAndAddsNothing(NewPartitions wish, Class<? extends Throwable> refusal, String message) {
+    void invalidRequestsAreRejectedAndAddNothing(
+            NewPartitions wish, Class<? extends Throwable> refusal, String message) {
         String topic = Clients.topic(server, "stays", 2, Map.of());
         assertThat(refusal(topic, wish)).isInstanceOf(refusal).hasMessage(String.format(message, topic));
         assertThat(partitions(topic)).isEqualTo(2);
     }
 
     @Test
-    void oneRefusalInARequestDoesNotTouchTheOthers() {
+    void oneRejectionInARequestDoesNotAffectTheOthers() {
         String topic = Clients.topic(server, "good", 1, Map.of());
         String unknown = Clients.uniqueName("never");
         CreatePartitionsResult result = admin.createPartitions(
@@ -138,7 +139,7 @@ class AddedPartitionsTest {
         assertThat(partitions(topic)).isEqualTo(1);
     }
 
-    /** Nobody is told of them: both find them when they next ask for metadata. */
+    /** Neither client is notified: both find the partitions at their next metadata refresh. */
     @Test
     void aRunningProducerAndARunningGroupFindThem() {
         String topic = Clients.topic(server, "found", 1, Map.of());

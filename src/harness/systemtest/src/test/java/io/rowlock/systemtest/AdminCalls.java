@@ -65,8 +65,8 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * One call of every method of the admin client that is served, and what it answers: each is a method of the same name here. What stands behind one is tested
- * in depth elsewhere.
+ * Calls every supported admin client method once and checks its result. Each has a method of the same name here. Other
+ * tests cover the features in depth.
  *
  * @param topic of its own, with two partitions and ten records in each
  * @param group of its own, which has committed offset 4 in the first partition and has no members
@@ -411,7 +411,7 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         assertThat(admin.metrics()).isNotEmpty();
     }
 
-    /** What the client would push if brokers asked for it. */
+    /** Registers a metric that the client would push if brokers requested it. */
     void registerMetricForSubscription() {
         admin.registerMetricForSubscription(metric());
         admin.unregisterMetricFromSubscription(metric());
@@ -425,7 +425,10 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         return (KafkaMetric) admin.metrics().values().iterator().next();
     }
 
-    /** Neither this node nor Apache Kafka without a plugin takes metrics; the client makes up an id when its patience ends. */
+    /**
+     * Neither this node nor Apache Kafka without a plugin accepts metrics; the client generates an id when its timeout
+     * expires.
+     */
     void clientInstanceId() {
         Map<String, Object> config = Map.of("bootstrap.servers", server.bootstrap(), "enable.metrics.push", "true");
         try (Admin pushing = Admin.create(config)) {

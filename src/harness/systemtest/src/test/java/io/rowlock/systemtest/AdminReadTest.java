@@ -22,7 +22,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the stock admin client reads of a cluster: nodes, configurations, offsets. */
+/** Tests reading nodes, configurations and offsets with the stock admin client. */
 @ExtendWith(SharedBroker.class)
 class AdminReadTest {
     @Test
@@ -68,7 +68,7 @@ class AdminReadTest {
     }
 
     @Test
-    void theBrokersConfigurationStandsUnderKafkasNames(ServerProcess server) {
+    void theBrokersConfigurationUsesKafkasNames(ServerProcess server) {
         Config config = config(server, new ConfigResource(ConfigResource.Type.BROKER, "1"));
         assertThat(entry(config, "num.partitions").value()).isEqualTo("1");
         assertThat(entry(config, "auto.create.topics.enable").value()).isEqualTo("true");
@@ -77,7 +77,7 @@ class AdminReadTest {
     }
 
     @Test
-    void synonymsAndDocumentationComeWhenAskedFor(ServerProcess server) {
+    void synonymsAndDocumentationAreReturnedOnRequest(ServerProcess server) {
         String topic = Clients.topic(server, "synonyms", 1, Map.of("segment.ms", "7770000"));
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         try (Admin admin = Clients.admin(server)) {
@@ -98,7 +98,7 @@ class AdminReadTest {
     }
 
     @Test
-    void theConfigurationOfAnUnknownTopicIsRefused(ServerProcess server) {
+    void theConfigurationOfAnUnknownTopicIsRejected(ServerProcess server) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, "never-created");
         try (Admin admin = Clients.admin(server)) {
             assertThat(Clients.failure(
@@ -129,7 +129,7 @@ class AdminReadTest {
     }
 
     @Test
-    void everyKindOfOffsetIsAnswered(ServerProcess server) {
+    void everyKindOfOffsetIsReturned(ServerProcess server) {
         TopicPartition partition = new TopicPartition(Clients.topic(server, "specs", 1, Map.of()), 0);
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of())) {
             for (long time : new long[] {1_000, 5_000, 3_000}) {
@@ -165,7 +165,7 @@ class AdminReadTest {
     }
 
     @Test
-    void theOffsetOfAnUnknownPartitionIsRefused(ServerProcess server) {
+    void theOffsetOfAnUnknownPartitionIsRejected(ServerProcess server) {
         String topic = Clients.topic(server, "one-only", 1, Map.of());
         TopicPartition unknown = new TopicPartition(topic, 5);
         try (Admin admin = Admin.create(Map.of(

@@ -13,9 +13,9 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
-/** One call of every method of the admin client that asks for what is not served, by the method's name. */
+/** One call of every admin client method that needs an unsupported feature, keyed by method name. */
 final class AdminRefusals {
-    /** Calls a method, if need be for a partition that exists; its answers. */
+    /** Calls a method, for an existing partition if it needs one, and returns its results. */
     interface Call {
         Collection<? extends KafkaFuture<?>> on(Admin admin, TopicPartition at);
     }

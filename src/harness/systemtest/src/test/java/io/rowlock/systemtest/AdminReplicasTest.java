@@ -30,7 +30,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Replicas described, elected, reassigned and moved by the stock admin client, as far as one node goes. */
+/**
+ * Tests describing, electing, reassigning and moving replicas with the stock admin client, as far as one node allows.
+ */
 @ExtendWith(SharedBroker.class)
 class AdminReplicasTest {
     private static final int NODE = 1;

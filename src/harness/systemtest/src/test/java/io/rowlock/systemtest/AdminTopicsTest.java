@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Topics created, described and deleted by the stock admin client. */
+/** Tests creating, describing and deleting topics with the stock admin client. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "topics created, described and deleted")
 class AdminTopicsTest {
@@ -141,7 +141,7 @@ class AdminTopicsTest {
 
     @ParameterizedTest
     @MethodSource("refusedTopics")
-    void whatCannotBeIsRefusedAndLeavesNothing(NewTopic topic, Class<? extends Throwable> refusal) {
+    void invalidTopicsAreRejectedAndLeaveNothing(NewTopic topic, Class<? extends Throwable> refusal) {
         assertThat(Clients.failure(admin.createTopics(List.of(topic)).all())).isInstanceOf(refusal);
         assertThat(Clients.get(admin.listTopics().names())).doesNotContain(topic.name());
     }
@@ -172,7 +172,7 @@ class AdminTopicsTest {
     }
 
     @Test
-    void oneRefusalInARequestDoesNotTouchTheOthers() {
+    void oneRejectionInARequestDoesNotAffectTheOthers() {
         String good = Clients.uniqueName("good");
         CreateTopicsResult result =
                 admin.createTopics(List.of(new NewTopic(good, 1, (short) 1), new NewTopic("bad name", 1, (short) 1)));
@@ -181,7 +181,7 @@ class AdminTopicsTest {
     }
 
     @Test
-    void aDeletedTopicIsGoneAndItsNameStartsAnew() {
+    void aDeletedTopicIsGoneAndItsNameCanBeReused() {
         String topic = Clients.topic(server, "reborn", 2, Map.of());
         Uuid first = describe(topic).topicId();
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of())) {
@@ -220,7 +220,7 @@ class AdminTopicsTest {
     }
 
     @Test
-    void whatIsNotThereCannotBeDeletedOrDescribed() {
+    void anUnknownTopicCannotBeDeletedOrDescribed() {
         String topic = Clients.uniqueName("never");
         assertThat(Clients.failure(admin.deleteTopics(List.of(topic)).all()))
                 .isInstanceOf(UnknownTopicOrPartitionException.class);

@@ -37,7 +37,7 @@ class BackupTest {
 
     private int written;
 
-    /** Of each partition's records the numbers go up by one. */
+    /** The record numbers increase by 1 within each partition. */
     private void write(String topic) {
         List<Future<RecordMetadata>> answers = new ArrayList<>();
         try (Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of("acks", "all"))) {
@@ -72,7 +72,7 @@ class BackupTest {
                     .all());
         }
 
-        // What pg_basebackup does while PostgreSQL runs.
+        // The equivalent of running pg_basebackup on a live server.
         postgres.stop();
         postgres.copyTo(backup.resolve("postgres"));
         postgres.startAgain();

@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Batches that no stock producer sends: damaged ones never get into the log, and idempotent ones only once and in order. */
+/**
+ * Tests batches that no stock producer sends. Damaged batches never reach the log, and idempotent ones are appended
+ * once and in order.
+ */
 @ExtendWith(SharedBroker.class)
 class BatchValidationTest {
     private static final int LENGTH = 8;
@@ -71,7 +74,7 @@ class BatchValidationTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("damage")
-    void aDamagedBatchIsRefusedAndLeavesNothing(String name, UnaryOperator<ByteBuffer> harm, ServerProcess server) {
+    void aDamagedBatchIsRejectedAndLeavesNothing(String name, UnaryOperator<ByteBuffer> harm, ServerProcess server) {
         TopicPartition partition = new TopicPartition(Clients.topic(server, "damaged", 1, Map.of()), 0);
         try (RawProducer producer = new RawProducer(server)) {
             Outcome outcome = producer.produce(partition, -1, harm.apply(RawProducer.batch(3)));
@@ -86,7 +89,7 @@ class BatchValidationTest {
     }
 
     @Test
-    void acknowledgementsThatDoNotExistAreRefused(ServerProcess server) {
+    void acknowledgementsThatDoNotExistAreRejected(ServerProcess server) {
         TopicPartition partition = new TopicPartition(Clients.topic(server, "acks-2", 1, Map.of()), 0);
         try (RawProducer producer = new RawProducer(server)) {
             Outcome outcome = producer.produce(partition, 2, RawProducer.batch(1));
@@ -95,7 +98,7 @@ class BatchValidationTest {
     }
 
     @Test
-    void aPartitionThatIsNotThereIsSaid(ServerProcess server) {
+    void anUnknownPartitionIsReported(ServerProcess server) {
         String topic = Clients.topic(server, "one", 1, Map.of());
         try (RawProducer producer = new RawProducer(server)) {
             for (TopicPartition unknown : List.of(new TopicPartition(topic, 1), new TopicPartition("nowhere", 0))) {

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Node 3 is killed while node 1 creates or deletes 3,000 topics, and small requests arrive on the other nodes. Every request must
- * succeed. The test prints the times; {@code PostgresSchedulingTest} and {@code LogBacklogTest} assert the order.
+ * Tests failover during bulk changes. Node 3 is killed while node 1 creates or deletes 3,000 topics, and small requests
+ * arrive on the other nodes. Every request must succeed. The test prints the times; {@code PostgresSchedulingTest} and
+ * {@code LogBacklogTest} assert the order.
  */
 @LongTier
 class BulkChangeTest {

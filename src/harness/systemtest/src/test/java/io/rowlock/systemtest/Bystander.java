@@ -13,7 +13,7 @@ import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
 
-/** An honest producer and consumer that must not notice what happens on other connections. */
+/** A well-behaved producer and consumer that traffic on other connections must not affect. */
 final class Bystander implements AutoCloseable {
     private final TopicPartition partition;
     private final Producer<byte[], byte[]> producer;

@@ -36,7 +36,7 @@ abstract class ClientApplication implements AutoCloseable {
         }
     }
 
-    /** Starts a process instead of the one before and returns at once. */
+    /** Starts a process that replaces the previous one, and returns immediately. */
     final void launch(List<String> command) {
         if (process != null) {
             process.close();
@@ -70,7 +70,7 @@ abstract class ClientApplication implements AutoCloseable {
         return process;
     }
 
-    /** Ends the process and removes what it kept. */
+    /** Ends the process and deletes its files. */
     @Override
     public void close() {
         if (process != null) {

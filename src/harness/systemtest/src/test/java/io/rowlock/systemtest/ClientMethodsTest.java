@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every method of the stock admin client, consumer and producer either does what it is for or is refused, at once and by name. The lists are those of the
- * interfaces themselves, so that a newer client's new method is noticed.
+ * Tests that every method of the stock admin client, consumer and producer either works or is rejected immediately and
+ * by name. The method lists come from the interfaces, so a new method in a newer client is detected.
  */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
         what =
                 "every method of the admin client, the consumer and the producer: each works, or fails with an error that names the unsupported feature")
 class ClientMethodsTest {
-    /** Of kafka-clients. */
+    /** The version of kafka-clients. */
     static final String VERSION = "4.4.0";
 
     private static final List<String> TRANSACTIONS = List.of(
@@ -149,7 +149,7 @@ class ClientMethodsTest {
                 .endsWith("/kafka-clients-" + VERSION + ".jar");
     }
 
-    /** Every other method of a transactional producer is refused once the first one was. */
+    /** Once the first method is rejected, so is every other method of a transactional producer. */
     @Test
     void transactions() {
         assumeTrue(Target.current() == Target.ROWLOCK);

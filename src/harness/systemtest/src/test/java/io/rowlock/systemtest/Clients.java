@@ -31,7 +31,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** Stock clients at their defaults, but for the address and what a test overrides. */
+/** Creates stock clients with default settings, except for the address and a test's overrides. */
 final class Clients {
     static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final AtomicInteger TOPICS = new AtomicInteger();
@@ -90,8 +90,8 @@ final class Clients {
     }
 
     /**
-     * Apache Kafka answers before its brokers know the new topic, and a producer that is quicker loses its first sequence number there. Rowlock has no such
-     * gap, so nothing waits for it.
+     * Apache Kafka responds before its brokers know the new topic, and a producer that sends earlier loses its first
+     * sequence number. Rowlock has no such gap, so there is no wait for it.
      */
     private static void awaitLeaders(Admin admin, String topic, int partitions) {
         Map<TopicPartition, OffsetSpec> all = new HashMap<>();
@@ -140,7 +140,7 @@ final class Clients {
         throw new AssertionError("was expected to fail");
     }
 
-    /** What a group has committed, as offsets alone. */
+    /** Returns a group's committed offsets, without metadata. */
     static Map<TopicPartition, Long> committed(Admin admin, String group) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Three nodes, or another number, and a PostgreSQL that the tests of a class share; their output stands in the report of a failure. Apache Kafka has
- * no such thing: where it is the target, the tests are skipped.
+ * A cluster of nodes (3 by default) and a PostgreSQL that the tests of a class share. Their output is added to failure
+ * reports. The tests are skipped when the target is Apache Kafka, which has no equivalent.
  */
 final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, TestExecutionExceptionHandler {
     static final int NODES = 3;
@@ -64,7 +64,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         this.ownSettings = ownSettings;
     }
 
-    /** Whose nodes connect to each other and to PostgreSQL directly; {@code name} is that of its directory. */
+    /** A cluster whose nodes connect to each other and to PostgreSQL directly; {@code name} names its directory. */
     static Cluster direct(String name) {
         return direct(name, Map.of());
     }
@@ -86,12 +86,15 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         return cluster;
     }
 
-    /** Whose nodes reach each other and PostgreSQL over links that can be cut; {@code name} is that of its directory. */
+    /**
+     * A cluster whose nodes reach each other and PostgreSQL over links that can be cut; {@code name} names its
+     * directory.
+     */
     static Cluster linked(String name) {
         return linked(name, id -> Map.of());
     }
 
-    /** As {@link #linked(String)}; {@code ownSettings} of each node by its id are asked for when all start. */
+    /** As {@link #linked(String)}; {@code ownSettings} of each node by its id are evaluated when the nodes start. */
     static Cluster linked(String name, IntFunction<Map<String, String>> ownSettings) {
         return new Cluster(name, true, NODES, ownSettings);
     }
@@ -113,7 +116,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         }
     }
 
-    /** A node rejects a replica assignment that names a node it has not heard of yet. */
+    /** A node rejects a replica assignment that names a node it does not know yet. */
     private void awaitKnownToAll() {
         MetadataRequest request = new MetadataRequest.Builder(List.of(), false).build();
         for (RowlockProcess node : processes().nodes()) {
@@ -176,7 +179,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
                 });
     }
 
-    /** Returns when every replica is in sync again, as any client sees it. */
+    /** Returns when every replica is back in the ISR, as any client sees it. */
     void awaitInSync(String topic) {
         try (Admin admin = Clients.admin(this)) {
             Wait.await("all replicas are in sync")
@@ -210,7 +213,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         }
     }
 
-    /** Returns when the others have taken the node for dead. */
+    /** Returns when the other nodes have fenced the node. */
     void awaitDeposed(int id) {
         Wait.await("node " + id + " is fenced")
                 .pollInterval(QUERY_INTERVAL)
@@ -223,7 +226,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         return query("SELECT node_id FROM rowlock.coordinator_slot ORDER BY slot");
     }
 
-    /** The first column; 0 where nothing stands. */
+    /** The first column; 0 where it has no value. */
     List<Integer> query(String sql) {
         return query(sql, row -> row.getInt(1));
     }
@@ -262,7 +265,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         }
     }
 
-    /** The id of the node to which {@code asked} sends clients with a group; -1 if it knows none. */
+    /** The id of the node to which {@code asked} directs the clients of a group; -1 if it knows none. */
     int coordinator(int asked, String group) {
         FindCoordinatorRequest request = new FindCoordinatorRequest.Builder(new FindCoordinatorRequestData()
                         .setKeyType(FindCoordinatorRequest.CoordinatorType.GROUP.id())

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three nodes are one cluster to stock clients. */
+/** Tests that stock clients see three nodes as one cluster. */
 class ClusterBasicsTest {
     private static final int PARTITIONS = 6;
 
@@ -29,7 +29,7 @@ class ClusterBasicsTest {
     void everyNodeShowsAllNodes() {
         for (int id = 1; id <= Cluster.NODES; id++) {
             try (Admin admin = Clients.admin(cluster.node(id))) {
-                // A node hears of the others a moment after all serve.
+                // A node learns of the others shortly after all serve.
                 Wait.await("all nodes are shown")
                         .untilAsserted(() -> assertThat(
                                         Clients.get(admin.describeCluster().nodes()))
@@ -56,7 +56,8 @@ class ClusterBasicsTest {
     @Test
     void groupsOfAllNodesAreListedDescribedAndForgotten() {
         String topic = Clients.topic(cluster, "committed", PARTITIONS, Map.of());
-        // Each node leads some of it, and has heard of it once it takes records: before that it refuses commits.
+        // Each node leads a part of the topic, and knows the topic once it accepts records. Until then it rejects
+        // commits.
         Clients.fill(cluster, Clients.partitions(topic, PARTITIONS), 1);
         TopicPartition partition = new TopicPartition(topic, 0);
         List<String> groups = new ArrayList<>();

@@ -22,12 +22,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Every kind of fault that a cluster is put through. Which node it hits and for how long is chosen by chance. */
+/** All kinds of fault that are injected into a cluster. The affected node and the duration are random. */
 final class ClusterFaults {
     private static final String POSTGRES = "PostgreSQL";
     /** A lease lasts for six seconds: some faults end before, some after. */
     private static final int LONGEST_MS = 9_000;
-    /** Until others have taken a killed node for dead, which is a change of metadata. */
+    /** The time until the others have fenced a killed node, which is a metadata change. */
     private static final Duration UNTIL_DEPOSED = Duration.ofSeconds(3);
 
     private final Cluster cluster;
@@ -35,7 +35,7 @@ final class ClusterFaults {
     private final ClusterWork work;
     private final Random random;
 
-    /** @param work hears what may be gone by right */
+    /** @param work is notified of permitted losses */
     ClusterFaults(Cluster cluster, SmallDisks disks, ClusterWork work, Random random) {
         this.work = work;
         this.cluster = cluster;
@@ -100,7 +100,7 @@ final class ClusterFaults {
         return new Fault(name(id) + " killed", Set.of(name(id)), any(), () -> node(id).kill(), () -> node(id).launch());
     }
 
-    /** Of three with two that must be in sync: nothing is acknowledged until one is back. */
+    /** With 3 nodes and a minimum ISR of 2, nothing is acknowledged until one node is back. */
     private Fault twoKilled(List<Integer> nodes) {
         int one = nodes.get(0);
         int other = nodes.get(1);
@@ -239,14 +239,14 @@ final class ClusterFaults {
     }
 
     /**
-     * As after a failover to a standby that lacks the last transactions: who leads, and who is in sync, is not so any more. Only offsets
-     * that were committed since may be gone.
+     * Simulates a failover to a standby that lacks the last transactions, so that its leaders and ISRs are stale. Only
+     * offsets committed since then may be lost.
      */
     private Fault postgresPutBack(List<Integer> nodes) {
         int killed = nodes.get(0);
         Path copy = TestServers.freshHome("postgres-copy");
         Map<TopicPartition, Long> then = new HashMap<>();
-        // What the copy lacks may be known to few nodes, of which none may be missing.
+        // The changes that the copy lacks may be known to only a few nodes, so none of these may be down.
         Set<String> all = new HashSet<>(Set.of(POSTGRES));
         nodes.forEach(id -> all.add(name(id)));
         return new Fault(

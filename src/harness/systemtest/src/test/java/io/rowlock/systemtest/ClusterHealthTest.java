@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the probes of each node say while something is wrong with it, with others, or with PostgreSQL. */
+/** Tests each node's health probes while that node, other nodes or PostgreSQL have a fault. */
 @LongTier
 class ClusterHealthTest {
     private static final int LONG_ALONE_SECONDS = 12;
@@ -43,7 +43,7 @@ class ClusterHealthTest {
         }
     }
 
-    /** A rolling restart goes on once the node has caught up; clients are served by the others meanwhile. */
+    /** A rolling restart continues once the node has caught up; clients are served by the others meanwhile. */
     @Test
     void aNodeIsReadyOnceItHasCaughtUp() {
         String topic = Clients.topic(cluster, "behind", List.of(List.of(1, 2, 3)), Map.of("min.insync.replicas", "2"));
@@ -57,7 +57,7 @@ class ClusterHealthTest {
             http(3).awaitFailure("ready", "replicas that are not in sync yet");
             http(3).awaitPass("live");
             http(3).awaitPass("started");
-            // What is wrong there is no reason to send nobody here.
+            // A fault on another node is no reason to route clients away from this one.
             http(1).awaitPass("ready");
         } finally {
             cluster.processes().heal();
@@ -66,7 +66,7 @@ class ClusterHealthTest {
         cluster.awaitInSync(topic);
     }
 
-    /** Without PostgreSQL none of them could be replaced by another one, and all go on. */
+    /** Without PostgreSQL no node could replace another, so all keep serving. */
     @Test
     void allStayReadyWithoutPostgres() {
         cluster.processes().postgres().stop();
@@ -83,7 +83,7 @@ class ClusterHealthTest {
         }
     }
 
-    /** As soon as nobody tells it any more, it may be the last one that lives, and must not be taken from its clients. */
+    /** Once no other node reports on it, it may be the last live node and must remain available to its clients. */
     @Test
     void aNodeThatIsCutOffIsNotReadyWhileOthersSaySo() {
         cluster.processes().postgresLink(2).cut();
@@ -106,12 +106,12 @@ class ClusterHealthTest {
         cluster.node(3).kill();
         try {
             NodeHttp last = http(1);
-            // For longer than a lease and the time that the others have to say something.
+            // Longer than a lease plus the time that the other nodes have to report.
             Wait.await("it has gone on alone")
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> {
                         // Not at the first try: a busy machine may take longer than the probe gives a listener to
-                        // answer.
+                        // respond.
                         last.awaitPass("ready");
                         last.awaitPass("live");
                         Scraped told = new Scraped();
@@ -159,8 +159,8 @@ class ClusterHealthTest {
     }
 
     /**
-     * The others take a node for dead that stands still, and it comes back by itself. Until then it says why it is not ready: here
-     * for as long as somebody keeps all from changing metadata.
+     * The other nodes fence a paused node, and it rejoins by itself. Until then it reports why it is not ready: here,
+     * for as long as all metadata changes are blocked.
      */
     @Test
     void aNodeThatWasPausedIsReadyAgainOnceItIsAMember() throws SQLException {

@@ -38,7 +38,7 @@ final class ClusterWork implements AutoCloseable {
     private static final int PRODUCERS = 2;
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final String COMMITS = "commits";
-    /** What an operation of a client that is to be patient may take. */
+    /** The time limit for an operation of a patient client. */
     private static final int PATIENCE_MS = 600_000;
 
     private final Brokers brokers;
@@ -65,7 +65,9 @@ final class ClusterWork implements AutoCloseable {
         this(brokers, topic, partitions, group, members, false);
     }
 
-    /** @param patient whether an operation may take longer than by default: where all nodes start anew on a busy machine */
+    /**
+     * @param patient whether an operation may take longer than by default: for when all nodes restart on a busy machine
+     */
     ClusterWork(Brokers brokers, String topic, int partitions, String group, int members, boolean patient) {
         this.brokers = brokers;
         this.topic = topic;
@@ -97,7 +99,7 @@ final class ClusterWork implements AutoCloseable {
         Wait.until("the members share all partitions", this::isShared);
     }
 
-    /** Also in the eyes of who joined first. */
+    /** Also as seen by the member that joined first. */
     private boolean isShared() {
         Set<Integer> seen = members.stream().map(GroupMember::generation).collect(Collectors.toSet());
         int held = members.stream().mapToInt(member -> member.held().size()).sum();
@@ -154,7 +156,7 @@ final class ClusterWork implements AutoCloseable {
         }
     }
 
-    /** Whoever has the partition after a rebalance reads from the last commit. */
+    /** The partition's owner after a rebalance reads from the last commit. */
     private void commit(Consumer<byte[], byte[]> consumer, ConsumerRecords<byte[], byte[]> polled) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(polled.nextOffsets());
         try {
@@ -180,15 +182,15 @@ final class ClusterWork implements AutoCloseable {
         });
     }
 
-    /** The silences that are told by {@link #recovery} begin here. */
+    /** Starts the period whose gaps {@link #recovery} reports. */
     void mark() {
         silences.restart();
     }
 
     /**
-     * Returns when records sent from now on are acknowledged in every partition and a commit is; tells for how long, since
-     * {@link #mark}, the partition that was worst off had none acknowledged, and the group no commit. Of every producer, because one
-     * may wait for an answer for ever while the others go on.
+     * Returns when a commit and new records in every partition are acknowledged. Reports the longest time since
+     * {@link #mark} that a partition had no acknowledgement, and that the group had no commit. Checks every producer,
+     * because one may wait forever for a response while the others continue.
      */
     String recovery() {
         int[] sent = IntStream.range(0, PRODUCERS).map(next::get).toArray();
@@ -205,7 +207,7 @@ final class ClusterWork implements AutoCloseable {
                 + " ms, no commit for " + silences.longestMillis(COMMITS) + " ms";
     }
 
-    /** Where none of a producer's records is acknowledged that were sent after those of {@code numbers}. */
+    /** Lists the partitions in which a producer has no acknowledged record later than those of {@code numbers}. */
     private List<String> waiting(int[] numbers) {
         List<String> waiting = new ArrayList<>();
         for (int producer = 0; producer < PRODUCERS; producer++) {
@@ -237,17 +239,17 @@ final class ClusterWork implements AutoCloseable {
         members.forEach(GroupMember::assertNotFailed);
     }
 
-    /** What was acknowledged to the group as committed until now. */
+    /** The group's acknowledged commits so far. */
     Map<TopicPartition, Long> committed() {
         return checker.committedUntilNow(group);
     }
 
-    /** PostgreSQL is as it was when {@link #committed} said {@code then}. */
+    /** Records that PostgreSQL was restored to the time when {@link #committed} returned {@code then}. */
     void postgresPutBack(Map<TopicPartition, Long> then) {
         checker.committedPutBack(group, then);
     }
 
-    /** Compares what the group has committed, as its coordinator tells it now, with what was acknowledged to its members. */
+    /** Compares the committed offsets that the coordinator reports now with the commits acknowledged to the members. */
     void lookAtCommitted(Admin admin) {
         Map<TopicPartition, Long> asked = checker.committedUntilNow(group);
         checker.committedSeen(group, asked, Clients.committed(admin, group));

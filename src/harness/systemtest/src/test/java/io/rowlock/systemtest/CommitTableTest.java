@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Commits without end leave the tables small. The bench's {@code commit-table-size} shows the same for as long as it is told to. */
+/**
+ * Tests that the tables stay small under continuous commits. The bench's {@code commit-table-size} shows the same for
+ * any duration.
+ */
 @LongTier
 class CommitTableTest {
     private static final int GROUPS = 64;
@@ -63,7 +66,7 @@ class CommitTableTest {
                 .allSatisfy((name, use) -> assertThat(use.totalBytes()).isLessThan(LARGEST_BYTES));
     }
 
-    /** PostgreSQL counts a second late. */
+    /** PostgreSQL's statistics lag by a second. */
     private static TableUse countedUse() {
         Map<String, TableUse> counted = Wait.await("PostgreSQL has counted the updates")
                 .pollInterval(Duration.ofMillis(100))

@@ -7,7 +7,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a group's committed offsets over and over, on a thread of its own, and says if one of them goes back or is gone. */
+/** Polls a group's committed offsets on its own thread, and reports any that decreases or disappears. */
 final class CommittedOffsetsWatch implements AutoCloseable {
     private final Admin admin;
     private final String group;

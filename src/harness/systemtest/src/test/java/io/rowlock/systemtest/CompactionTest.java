@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Compacted topics as stock clients see them, with a broker that compacts all the time. */
+/** Tests compacted topics with stock clients, on a broker that compacts continuously. */
 class CompactionTest {
     private static final int KEYS = 100;
     private static final int ROUNDS = 120;
@@ -67,7 +67,7 @@ class CompactionTest {
     }
 
     @Test
-    void aRecordWithoutAKeyIsNamedAndItsBatchRefused() {
+    void aRecordWithoutAKeyIsNamedAndItsBatchRejected() {
         String topic = Clients.topic(server, "keyless", 1, Map.of("cleanup.policy", "compact"));
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of("linger.ms", 60_000))) {
@@ -121,7 +121,7 @@ class CompactionTest {
         }
     }
 
-    /** Bytes that no codec makes small, so that segments fill. */
+    /** Incompressible bytes, so that segments fill. */
     private static byte[] noise(int round, int key) {
         byte[] noise = value(round);
         new Random(round * 1000L + key).nextBytes(noise);

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * {@code docs/reference/compatibility.md} says what a running node says and what the tests show. After a change that it should follow:
- * {@code -Dtest=CompatibilityTest -Drowlock.docs.write=true}.
+ * Tests that {@code docs/reference/compatibility.md} matches a running node and the tests. To update the page after a
+ * change, use {@code -Dtest=CompatibilityTest -Drowlock.docs.write=true}.
  */
 @ExtendWith(SharedBroker.class)
 class CompatibilityTest {
@@ -175,7 +175,7 @@ class CompatibilityTest {
         return table.toString();
     }
 
-    /** What {@link KafkaToolListTest} runs. */
+    /** The tools that {@link KafkaToolListTest} runs. */
     private static String tools() {
         MarkdownTable table = new MarkdownTable("tool", "arguments", "works", "error message");
         for (String line : KafkaToolListTest.table().lines().toList()) {
@@ -198,7 +198,7 @@ class CompatibilityTest {
         return table.toString();
     }
 
-    /** What {@code DifferentialTest} accepts. */
+    /** The differences that {@code DifferentialTest} accepts. */
     private static String differences() {
         MarkdownTable table = new MarkdownTable("difference", "why");
         for (AcceptedDifference each : AcceptedDifference.values()) {

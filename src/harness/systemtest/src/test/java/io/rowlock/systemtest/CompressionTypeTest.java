@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stock producers of every codec onto topics of every {@code compression.type}. */
+/** Tests stock producers with every codec against topics with every {@code compression.type}. */
 @ExtendWith(SharedBroker.class)
 class CompressionTypeTest {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -113,7 +113,7 @@ class CompressionTypeTest {
     }
 
     @Test
-    void theConsoleConsumerReadsWhatWasCompressedAnew(ServerProcess server) {
+    void theConsoleConsumerReadsRecompressedBatches(ServerProcess server) {
         String topic = Clients.topic(
                 server, "codec-console", 1, Map.of("compression.type", "zstd", "compression.zstd.level", "19"));
         KafkaTool.runWithInput(
@@ -143,7 +143,7 @@ class CompressionTypeTest {
 
     /** The size that counts is the one on disk, too. */
     @Test
-    void whatGrowsBeyondTheLimitIsRefused(ServerProcess server) {
+    void aBatchThatGrowsBeyondTheLimitIsRejected(ServerProcess server) {
         String topic = Clients.topic(
                 server, "codec-limit", 1, Map.of("compression.type", "uncompressed", "max.message.bytes", "10000"));
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of("compression.type", "zstd"))) {
@@ -155,9 +155,9 @@ class CompressionTypeTest {
         }
     }
 
-    /** KIP-467: the client tells which of the records of a batch was at fault. */
+    /** KIP-467: the client reports which of the records of a batch was at fault. */
     @Test
-    void theRecordAtFaultIsToldFromItsNeighbours(ServerProcess server) throws InterruptedException {
+    void theInvalidRecordOfABatchIsIdentified(ServerProcess server) throws InterruptedException {
         String topic = Clients.topic(server, "at-fault", 1, Map.of("message.timestamp.before.max.ms", "3600000"));
         long now = System.currentTimeMillis();
         List<Future<RecordMetadata>> answers = new ArrayList<>();

@@ -38,7 +38,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Settings that the stock admin client and {@code kafka-configs} change while a node runs, and what they do then. */
+/**
+ * Tests changing settings at run time with the stock admin client and {@code kafka-configs}, and the effects of the
+ * changes.
+ */
 @Proves(
         client = "kafka-clients",
         version = "4.4.0",
@@ -109,7 +112,7 @@ class ConfigChangeTest {
         return Objects.requireNonNull(describe(admin, resource).get(name), name);
     }
 
-    /** Apache Kafka answers before its brokers have applied a change; Rowlock afterwards. */
+    /** Apache Kafka responds before its brokers have applied a change; Rowlock afterwards. */
     private static void assertSoon(String what, Supplier<Object> actual, Object expected) {
         if (Target.current() == Target.KAFKA) {
             Wait.until(what, () -> expected.equals(actual.get()));
@@ -127,7 +130,7 @@ class ConfigChangeTest {
 
     @Test
     void aTopicsSettingsAreInForceAtOnceAndSurviveAKill() {
-        // The first record is old, and this broker looks for old ones all the time.
+        // The first record is old, and this broker checks retention continuously.
         String topic = Clients.topic(server, "changed", 1, Map.of("retention.ms", "-1"));
         TopicPartition partition = new TopicPartition(topic, 0);
         try (Admin admin = Clients.admin(server);
@@ -223,7 +226,7 @@ class ConfigChangeTest {
     // Brokers
 
     @Test
-    void whatIsSetAtRunTimeStandsAboveWhatWasSetAtTheStart() {
+    void dynamicSettingsOverrideStaticOnes() {
         String topic = Clients.topic(server, "inherits", 1, Map.of());
         try (Admin admin = Clients.admin(server)) {
             change(admin, ALL_NODES, op(OpType.SET, "log.segment.bytes", "40000000"));
@@ -266,7 +269,7 @@ class ConfigChangeTest {
     }
 
     @Test
-    void aTopicTellsOfACoarserNameOnlyBehindTheFinest() {
+    void aTopicListsACoarserSynonymOnlyAfterTheFinest() {
         String topic = Clients.topic(server, "coarse", 1, Map.of());
         try (Admin admin = Clients.admin(server)) {
             ConfigEntry hours = entry(admin, resource(topic), "segment.ms");
@@ -288,7 +291,7 @@ class ConfigChangeTest {
     }
 
     @Test
-    void whatCannotBeChangedAtRunTimeIsRefused() {
+    void changesToReadOnlySettingsAreRejected() {
         try (Admin admin = Clients.admin(server)) {
             for (ConfigResource resource : List.of(NODE, ALL_NODES)) {
                 assertThat(refusal(admin, resource, op(OpType.SET, "num.partitions", "3")))
@@ -322,8 +325,8 @@ class ConfigChangeTest {
     @Test
     void levelsOfLoggersChange() {
         try (Admin admin = Clients.admin(server)) {
-            // One that no configuration gives a level, so that taking the level away brings back what was. Apache
-            // Kafka's broker, started here without log4j's configuration, has none but the root.
+            // No configuration sets this logger's level, so removing the level restores the previous one. Apache
+            // Kafka's broker starts here without a log4j configuration, and has only the root logger.
             boolean named = Target.current() == Target.ROWLOCK;
             String logger = named ? "io.rowlock.broker.DynamicBrokerSettings" : "root";
             assertThat(entry(admin, LOGGERS, logger).source()).isEqualTo(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG);
@@ -346,7 +349,7 @@ class ConfigChangeTest {
         }
     }
 
-    /** A level is not only shown: what the node logs follows it. */
+    /** A changed level is not only reported: it also affects the node's log output. */
     @Test
     void aFinerLevelShowsInTheOutput() {
         assumeThat(Target.current()).isEqualTo(Target.ROWLOCK);

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/reference/configuration.md} lists every setting, with the words of the node itself. After a change that it should follow:
- * {@code -Dtest=ConfigurationTest -Drowlock.docs.write=true}.
+ * Tests that {@code docs/reference/configuration.md} lists every setting with the node's own description. To update the
+ * page after a change, use {@code -Dtest=ConfigurationTest -Drowlock.docs.write=true}.
  */
 class ConfigurationTest {
     private static final String NOT_USED = " is not used by Rowlock: ";
@@ -110,7 +110,7 @@ class ConfigurationTest {
                 .collect(joining(", "));
     }
 
-    /** The shortest beginning that only names of the same answer have, if several do. */
+    /** The shortest prefix that only names in {@code sameAnswer} have, if several of them do. */
     private static String family(String name, Set<String> sameAnswer, Set<String> all) {
         for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
             String prefix = name.substring(0, dot + 1);

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** confluent-kafka for Python (librdkafka), from Debian's package: the scripts in {@code src/test/python}. Scenarios run together, since most of their time is waiting. */
+/**
+ * Tests Debian's confluent-kafka for Python (librdkafka) with the scripts in {@code src/test/python}. Scenarios run
+ * together, since most of their time is waiting.
+ */
 @ExtendWith(SharedBroker.class)
 @Proves(
         client = "confluent-kafka for Python",
@@ -72,7 +75,7 @@ class ConfluentPythonTest {
     }
 
     @Test
-    void transactionsAreRefusedAtOnce(ServerProcess server) {
+    void transactionsAreRejectedAtOnce(ServerProcess server) {
         assumeTrue(Target.current() == Target.ROWLOCK);
         passes("clients.py", "transactions_are_refused_at_once", server);
     }

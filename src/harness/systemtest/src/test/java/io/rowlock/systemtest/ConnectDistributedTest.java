@@ -18,12 +18,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Kafka Connect (the version that {@code src/harness/kafka-peer} names) as two distributed workers with connectors that copy files by way of topics.
+ * Tests Kafka Connect (the version that {@code src/harness/kafka-peer} names) as two distributed workers with
+ * connectors that copy files through topics.
  *
- * <p>Shown: Connect creates its three compacted topics and accepts them again at the next start; connectors are made, paused, resumed, asked for their
- * offsets and removed by REST; both workers have a part of the tasks, and one takes over all when the other is killed; lines arrive while the broker is
- * killed and restarted; all workers may end, and what starts anew knows its connectors and where they were. No line is missing, and where nothing was
- * killed, none is doubled. {@code -Drowlock.systemtest.connect-kills=20} kills the broker twenty times instead of once.
+ * <p>Shown: Connect creates its three compacted topics and accepts them again at the next start; connectors are
+ * created, paused, resumed, queried for their offsets and removed by REST; both workers have a part of the tasks, and
+ * one takes over all when the other is killed; lines arrive while the broker is killed and restarted; all workers may
+ * stop, and a new worker knows the connectors and their offsets. No line is missing, and where nothing was killed, none
+ * is duplicated. {@code -Drowlock.systemtest.connect-kills=20} kills the broker twenty times instead of once.
  */
 @Timeout(1800)
 @Proves(
@@ -38,7 +40,9 @@ class ConnectDistributedTest {
     private static final String OFFSETS = "connect-offsets";
     private static final String STATUS = "connect-status";
 
-    /** The status topic as the broker's defaults have it, the others as Connect has it when told of a single broker. */
+    /**
+     * The status topic uses the broker's defaults. The others use Connect's defaults, configured for a single broker.
+     */
     private static final Map<String, String> WORKER = Map.ofEntries(
             Map.entry("group.id", "boathouse"),
             Map.entry("config.storage.topic", CONFIGS),

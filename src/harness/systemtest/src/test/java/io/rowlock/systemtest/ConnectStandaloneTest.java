@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Kafka Connect (the version that {@code src/harness/kafka-peer} names) as a standalone worker that copies a file by way of a topic.
+ * Tests Kafka Connect (the version that {@code src/harness/kafka-peer} names) as a standalone worker that copies a file
+ * through a topic.
  *
- * <p>Shown: all lines arrive once and in order; a worker that was stopped goes on where it ended, with no line lost or doubled; one that was killed loses
- * none.
+ * <p>Shown: all lines arrive once and in order; a worker that was stopped resumes where it stopped, with no line lost
+ * or duplicated; one that was killed loses none.
  */
 @ExtendWith(SharedBroker.class)
 @Proves(

@@ -44,12 +44,12 @@ final class ConnectWorker extends ClientApplication {
         arguments.add(write("worker", this.config));
     }
 
-    /** A worker of a group that keeps everything in topics. */
+    /** A worker of a group that stores everything in topics. */
     static ConnectWorker distributed(ServerProcess server, String name, Map<String, String> config) {
         return new ConnectWorker(server, name, "org.apache.kafka.connect.cli.ConnectDistributed", config);
     }
 
-    /** A worker that keeps the offsets of sources in a file and runs the given connectors. */
+    /** A worker that stores the offsets of sources in a file and runs the given connectors. */
     static ConnectWorker standalone(
             ServerProcess server,
             String name,
@@ -71,7 +71,7 @@ final class ConnectWorker extends ClientApplication {
         launch(KafkaTool.command(mainClass, arguments));
     }
 
-    /** Returns when the worker answers and says that a connector and its tasks run. */
+    /** Returns when the worker responds and reports that a connector and its tasks run. */
     void awaitRunning(String connector) {
         Wait.await("connector " + connector + " and its tasks run")
                 .pollInterval(PAUSE)
@@ -86,14 +86,14 @@ final class ConnectWorker extends ClientApplication {
         return text.split(java.util.regex.Pattern.quote(part), -1).length - 1;
     }
 
-    /** Returns when the worker answers questions of its group. */
+    /** Returns when the worker responds to queries about its group. */
     void awaitServing() {
         Wait.await("the worker answers")
                 .pollInterval(PAUSE)
                 .until(() -> ask("GET", "/connectors", "").startsWith("["));
     }
 
-    /** What the worker answers; nothing while it does not. */
+    /** Returns the worker's response, or nothing while it does not respond. */
     String ask(String method, String path, String body) {
         requireAlive();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
@@ -117,7 +117,7 @@ final class ConnectWorker extends ClientApplication {
         return "127.0.0.1:" + port;
     }
 
-    /** What this start has logged as an error. */
+    /** The errors logged since this start. */
     List<String> errors() {
         return running().errLines().stream()
                 .filter(line -> line.contains(" ERROR "))

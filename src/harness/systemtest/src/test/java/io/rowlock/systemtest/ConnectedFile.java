@@ -80,7 +80,7 @@ final class ConnectedFile {
                 topic());
     }
 
-    /** How far a source that has read all has come. */
+    /** The position of a source that has read the whole file. */
     long sourceBytes() {
         try {
             return Files.size(source);

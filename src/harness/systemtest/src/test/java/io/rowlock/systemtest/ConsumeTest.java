@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A stock consumer that assigns and seeks: every position, every limit, and waiting for what is not there yet. */
+/** Tests a stock consumer that assigns and seeks: every position, every limit, and waiting for new records. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "consumers that assign and seek")
 class ConsumeTest {
@@ -111,7 +111,7 @@ class ConsumeTest {
     }
 
     @Test
-    void anOffsetOutOfRangeIsSaid(ServerProcess server) {
+    void anOffsetOutOfRangeIsReported(ServerProcess server) {
         TopicPartition partition = filled(server, 10, 10, "none");
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("auto.offset.reset", "none"))) {
             consumer.assign(List.of(partition));
@@ -208,7 +208,7 @@ class ConsumeTest {
     }
 
     @Test
-    void aConsumerMayCreateATopicByAskingForIt(ServerProcess server) {
+    void aConsumerMayAutoCreateATopic(ServerProcess server) {
         String topic = Clients.uniqueName("asked-for");
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("allow.auto.create.topics", true))) {
             TopicPartition partition = new TopicPartition(topic, 0);

@@ -25,7 +25,10 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 
-/** One call of every method of the stock consumer that is served, and what it answers: each is a method of the same name here. */
+/**
+ * Calls every supported method of the stock consumer once and checks its result. Each has a method of the same name
+ * here.
+ */
 final class ConsumerCalls implements AutoCloseable {
     private final String topic;
     private final TopicPartition first;

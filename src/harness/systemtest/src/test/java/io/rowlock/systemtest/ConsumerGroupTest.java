@@ -26,7 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stock consumers that subscribe: who gets what, when it moves, and that nothing is missed or, in a quiet group, read twice. */
+/**
+ * Tests subscribing stock consumers: how partitions are assigned and when they move. No record is missed or, in a
+ * stable group, read twice.
+ */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "groups of the classic protocol with every assignor")
 class ConsumerGroupTest {
@@ -48,7 +51,7 @@ class ConsumerGroupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {RANGE, ROUND_ROBIN, STICKY, COOPERATIVE})
-    void everyPartitionHasOneMemberWhoeverComesAndGoes(String assignor, ServerProcess server) {
+    void everyPartitionHasOneOwnerAsMembersJoinAndLeave(String assignor, ServerProcess server) {
         String first = Clients.topic(server, "shared-out", 6, Map.of());
         String second = Clients.topic(server, "shared-out", 6, Map.of());
         List<TopicPartition> all = new ArrayList<>(Clients.partitions(first, 6));
@@ -115,9 +118,9 @@ class ConsumerGroupTest {
         });
     }
 
-    /** KIP-429: who keeps its partitions goes on with them while the others are moved. */
+    /** KIP-429: a member continues to consume the partitions that it retains while the others move. */
     @Test
-    void aCooperativeMemberKeepsWhatNobodyElseNeeds(ServerProcess server) {
+    void aCooperativeMemberRetainsPartitionsThatDoNotMove(ServerProcess server) {
         String topic = Clients.topic(server, "cooperative", 4, Map.of());
         String group = Clients.uniqueName("group");
         Map<String, Object> config = Map.of("partition.assignment.strategy", COOPERATIVE);
@@ -257,7 +260,7 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void whoStopsHeartbeatingLosesItsPartitionsToTheOthers(ServerProcess server) {
+    void aMemberThatStopsHeartbeatingLosesItsPartitions(ServerProcess server) {
         String topic = Clients.topic(server, "inherited", 4, Map.of());
         String group = Clients.uniqueName("group");
         Map<String, Object> config = Map.of("session.timeout.ms", 1_000);
@@ -270,7 +273,7 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void aSessionTimeoutOutOfTheBrokersBoundsIsRefused(ServerProcess server) {
+    void aSessionTimeoutOutOfTheBrokersBoundsIsRejected(ServerProcess server) {
         String topic = Clients.topic(server, "bounds", 1, Map.of());
         for (int timeout : new int[] {499, 1_800_001}) {
             assertThatThrownBy(() -> joinOnce(server, Clients.uniqueName("group"), topic, timeout, RANGE))
@@ -282,7 +285,7 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void membersWithoutACommonAssignorAreRefused(ServerProcess server) {
+    void membersWithoutACommonAssignorAreRejected(ServerProcess server) {
         String topic = Clients.topic(server, "inconsistent", 1, Map.of());
         String group = Clients.uniqueName("group");
         try (GroupMember member = GroupMember.join(

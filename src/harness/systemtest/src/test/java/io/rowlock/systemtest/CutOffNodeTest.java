@@ -6,16 +6,19 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node that clients alone still reach: the others and PostgreSQL do not. */
+/** Tests a node that clients can reach, but the other nodes and PostgreSQL cannot. */
 @LongTier
 class CutOffNodeTest {
 
     @RegisterExtension
     static final Cluster cluster = Cluster.linked("cut-off");
 
-    /** They have no connection but to that node, which answers them at once, and so ask no other one by themselves. */
+    /**
+     * The clients are connected only to that node. It responds immediately, so they would not try another node by
+     * themselves.
+     */
     @Test
-    void clientsThatKnowNobodyElseFindTheOthers() {
+    void clientsConnectedOnlyToThatNodeFindTheOthers() {
         String topic = Clients.topic(cluster, "cut-off", List.of(List.of(1, 2, 3)), Map.of("min.insync.replicas", "2"));
         try (ClusterWork work = new ClusterWork(cluster.node(1), topic, 1, cluster.groupOf(1), 1)) {
             work.mark();

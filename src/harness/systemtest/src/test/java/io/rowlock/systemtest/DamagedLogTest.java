@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A byte of a batch in the middle goes bad while the node is down: what clients and the operator see, and what helps. */
+/**
+ * Tests a batch in the middle of a log with a byte corrupted while the node is down: what clients and the operator see,
+ * and the repair.
+ */
 class DamagedLogTest {
 
     private static final int BATCHES = 3;
@@ -32,7 +35,7 @@ class DamagedLogTest {
     static final OutputOnFailure OUTPUT = new OutputOnFailure(server);
 
     @Test
-    void aDamagedPartitionIsNotServedUntilItIsCutAndOthersAre() throws IOException {
+    void onlyTheDamagedPartitionIsUnavailableUntilItIsTruncated() throws IOException {
         server.start();
         String topic = Clients.topic(server, "damaged", 2, Map.of());
         for (int i = 0; i < BATCHES; i++) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a node that was killed leaves on disk, by Rowlock's own check and by Apache Kafka's tool for looking into files. */
+/** Tests the files that a killed node leaves, with Rowlock's own check and Apache Kafka's dump tool. */
 class DataDirectoryTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 15_000;
@@ -67,7 +67,7 @@ class DataDirectoryTest {
         server.close();
     }
 
-    /** What no codec makes smaller, so that there are several segments. */
+    /** Incompressible data, so that there are several segments. */
     private static byte[] value(int number) {
         byte[] value = new byte[400 + number % 800];
         new Random(number).nextBytes(value);
@@ -162,7 +162,7 @@ class DataDirectoryTest {
         assertThat(dump(".snapshot")).contains("producerId: ");
     }
 
-    /** The tool ends with 0 also when it found something; it says so in words. */
+    /** The tool exits with 0 even if it finds a problem, which it reports only in its output. */
     private static String dump(String ending, String... options) throws IOException {
         List<Path> files = new ArrayList<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An operator's mistakes with data directories, on real nodes. */
+/** Tests an operator's mistakes with data directories, on real nodes. */
 @LongTier
 class DirectoryMistakesTest {
 

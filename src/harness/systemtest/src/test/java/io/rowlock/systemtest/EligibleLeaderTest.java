@@ -14,7 +14,10 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** All replicas of a partition die one after the other, and another than the last one comes back (KIP-966). */
+/**
+ * Tests eligible leader replicas (KIP-966). All replicas of a partition die in turn, and one that did not die last
+ * comes back.
+ */
 @LongTier
 class EligibleLeaderTest {
     private static final int RECORDS = 100;
@@ -34,7 +37,7 @@ class EligibleLeaderTest {
     }
 
     @Test
-    void whoLeftWhenTooFewWereInSyncLeadsWithAllThatWasAcknowledged() {
+    void anEligibleLeaderReplicaLeadsWithAllAcknowledgedRecords() {
         String topic =
                 Clients.topic(cluster, "eligible", List.of(List.of(1, 2, 3)), Map.of("min.insync.replicas", "2"));
         TopicPartition only = new TopicPartition(topic, 0);
@@ -60,7 +63,7 @@ class EligibleLeaderTest {
             });
             assertThat(ids(partition(admin, topic).elr())).containsExactly(1);
         }
-        // Consumers see nothing new before two are in sync again.
+        // Consumers see no new records until the ISR has 2 replicas again.
         cluster.node(3).start();
         assertThat(Clients.readAll(cluster, List.of(only), Map.of())).hasSize(RECORDS);
     }

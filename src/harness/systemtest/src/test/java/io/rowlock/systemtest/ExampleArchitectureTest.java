@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Users copy the examples, so these must not depend on internal classes. */
+/** Tests that the examples depend on no internal classes, because users copy them. */
 class ExampleArchitectureTest {
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The services of the example as a user starts them, each knowing nothing of the other but the topics. */
+/** Tests the example's services, started as a user starts them. They share only the topics. */
 @ExtendWith(SharedBroker.class)
 class ExampleTest {
 
@@ -68,7 +68,7 @@ class ExampleTest {
             assertThat(send(request, BodyHandlers.ofString())).contains(customer, item);
         }
 
-        /** Returns when the page has heard that of a customer's order. */
+        /** Returns when the page has received that update about a customer's order. */
         void awaitNews(String customer, String... words) throws IOException {
             try (Stream<String> lines = send(HttpRequest.newBuilder(at("/news")), BodyHandlers.ofLines())) {
                 assertThat(lines.filter(line -> line.contains(customer))
@@ -95,7 +95,7 @@ class ExampleTest {
     }
 
     @Test
-    void ordersWaitForAWarehouseAndEveryPageTellsWhatBecameOfThem(ServerProcess broker) throws Exception {
+    void ordersWaitForAWarehouseAndEveryPageShowsTheirOutcome(ServerProcess broker) throws Exception {
         try (Shop shop = new Shop(broker)) {
             shop.order("Ada", "bread");
             shop.order("Bob", "unicorn");

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A node of three that leads partitions and coordinates the group is killed, paused or stopped under clients that keep their
- * default retries: no operation of theirs fails, what they were told stays true, and the group is not rebalanced. How long it
- * took is printed.
+ * Tests failover on three nodes. A node that leads partitions and coordinates the group is killed, paused or stopped
+ * while clients run with default retries. No operation fails, every acknowledgement stays valid, and the group does not
+ * rebalance. The test prints the recovery time.
  */
 class FailoverTest {
     /** Each node leads two, and has a copy of all. */
@@ -28,7 +28,7 @@ class FailoverTest {
 
     private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");
     private static final int MEMBERS = 2;
-    /** Of six seconds, with time for the others to notice. */
+    /** The lease of 6 s, plus time for the other nodes to detect its expiry. */
     private static final Duration PAST_THE_LEASE = Duration.ofSeconds(9);
 
     @RegisterExtension
@@ -80,7 +80,7 @@ class FailoverTest {
 
     @Test
     @LongTier
-    void nodesAreStoppedByPlanOneAfterTheOther() {
+    void nodesDoAControlledShutdownOneAfterTheOther() {
         String topic = replicatedTopic("stopped");
         try (ClusterWork work = work(topic, 2)) {
             List<String> memberships = work.memberships();
@@ -101,7 +101,7 @@ class FailoverTest {
 
     @Test
     @LongTier
-    void aNodeThatWakesUpPastItsLeaseHarmsNobody() {
+    void aNodeThatResumesAfterItsLeaseExpiredDoesNoHarm() {
         String topic = replicatedTopic("paused");
         try (ClusterWork work = work(topic, 1)) {
             work.mark();
@@ -110,8 +110,7 @@ class FailoverTest {
             try {
                 cluster.awaitDeposed(1);
                 System.out.println("node 1 paused: deposed after " + millisSince(paused) + " ms");
-                // By way of a node that knows better than to name the paused one: there a client would lose half a
-                // minute.
+                // Use a node that no longer advertises the paused one, on which a client would lose 30 s.
                 RowlockProcess awake = cluster.node(2);
                 Wait.until("node 2 no longer lists node 1", () -> !listsBroker(awake, 1));
                 String meanwhile = Clients.topic(awake, "meanwhile", REPLICAS, TWO_IN_SYNC);

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Something that goes wrong with a cluster, and is put right again.
+ * A cluster fault and its repair.
  *
- * @param name what it is, for the timeline
- * @param hits what no other fault may hit meanwhile, such as {@code node 1}
- * @param lasts until it is put right
- * @param begin makes it go wrong
- * @param end puts it right; need not wait until the cluster has recovered
+ * @param name for the timeline
+ * @param hits the target, which no other fault may hit meanwhile, such as {@code node 1}
+ * @param lasts the time until the repair
+ * @param begin injects the fault
+ * @param end repairs it; need not wait until the cluster has recovered
  */
 record Fault(String name, Set<String> hits, Duration lasts, Runnable begin, Runnable end) {}

@@ -19,12 +19,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** KIP-227: a consumer of a thousand partitions costs what changed, not what exists. */
+/**
+ * Tests fetch sessions (KIP-227): the cost of consuming 1,000 partitions depends on what changed, not on the number of
+ * partitions.
+ */
 @ExtendWith(SharedBroker.class)
 class FetchSessionTest {
     private static final int PARTITIONS = 1_000;
 
-    /** A full answer names every partition; already its smallest form, 35 bytes each, is far above this. */
+    /** A full response names every partition; already its smallest form, 35 bytes each, is far above this. */
     private static final double BYTES_OF_AN_IDLE_ANSWER = 2_000;
 
     @Test
@@ -85,7 +88,10 @@ class FetchSessionTest {
                         IntStream.range(firstPartition, PARTITIONS).boxed().toList());
     }
 
-    /** Received bytes per answer while nothing changes. Both counters stand for all connections; nothing but fetches is under way. */
+    /**
+     * Received bytes per response while nothing changes. Both counters cover all connections; nothing but fetches is in
+     * flight.
+     */
     private static double bytesOfAnIdleAnswer(Consumer<byte[], byte[]> consumer) {
         consumer.poll(Duration.ofMillis(200));
         double bytes = metric(consumer, "incoming-byte-total");

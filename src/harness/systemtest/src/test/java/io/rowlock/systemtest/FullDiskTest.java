@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node, with its PostgreSQL, on a disk that is really full. */
+/** Tests a node and its PostgreSQL on a disk that is really full. */
 @LongTier
 class FullDiskTest {
     private static final int DISK_MIB = 640;
@@ -43,7 +43,7 @@ class FullDiskTest {
     private static final int RECORD_BYTES = 50_000;
 
     private final byte[] noise = new byte[1 << 20];
-    /** By topic: the offsets that were acknowledged, and what stands there. */
+    /** By topic: the acknowledged offsets and their records. */
     private final Map<String, Map<Long, Integer>> acknowledged = new HashMap<>();
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class FullDiskTest {
         String bulk = Clients.topic(server, "bulk", 1, Map.of("segment.bytes", "8388608", "file.delete.delay.ms", "0"));
         produce(server, kept, 200);
 
-        // Until it is refused.
+        // Until a write is rejected.
         produceUntilRefused(server, bulk);
         assertThat(disk.freeBytes()).isBetween(RESERVE - (8 << 20), RESERVE + (8 << 20));
         assertThat(told(server, "are kept in reserve")).isEqualTo(1);
@@ -82,7 +82,7 @@ class FullDiskTest {
         assertGroupsCommit(server, kept);
         assertNoTopicIsCreated(server);
 
-        // Somebody else takes the rest.
+        // Another writer takes the remaining space.
         disk.fill();
         assertThat(disk.freeBytes()).isLessThan(64 << 10);
         // No other node would have more room, and a restart brings none.
@@ -93,7 +93,7 @@ class FullDiskTest {
         assertEverythingIsThere(server);
         assertRefused(server, kept);
 
-        // Deleting makes room, and nobody restarts anything.
+        // Deleting frees space, without any restart.
         try (Admin admin = Clients.admin(server)) {
             if (kind == SmallDisk.Kind.EXT4) {
                 Clients.done(admin.deleteTopics(List.of(bulk)).all());
@@ -151,7 +151,7 @@ class FullDiskTest {
                 }
             });
         }
-        // What is refused now would be tried again for two minutes.
+        // A record that is rejected now would be retried for 2 minutes.
         producer.close(Duration.ZERO);
         assertRefused(server, topic);
     }

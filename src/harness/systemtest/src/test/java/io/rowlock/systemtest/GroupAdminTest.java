@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Groups through the administration client: one that is at work, and one that only has committed offsets. */
+/** Tests the admin client on an active group and on a group that has only committed offsets. */
 @ExtendWith(SharedBroker.class)
 class GroupAdminTest {
     private final ServerProcess server;
@@ -159,7 +159,7 @@ class GroupAdminTest {
     }
 
     @Test
-    void whatIsNotThereIsSaidNotToBeThere() {
+    void anUnknownGroupIsReportedAsMissing() {
         String unknown = Clients.uniqueName("unknown");
         assertThat(Clients.failure(
                         admin.describeConsumerGroups(List.of(unknown)).all()))

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Fifty members come and go at random while records flow: some leave in order, some are gone without a word, some stand still until the group gives them up and
- * then try to commit. Every acknowledged record is processed, and no committed offset ever goes back. {@code -Drowlock.systemtest.churn=PT1H} makes it an hour.
+ * Tests a group whose 50 members join and leave at random while records flow. Some leave cleanly, some vanish, and some
+ * stall until the group evicts them and then try to commit. Every acknowledged record is processed, and no committed
+ * offset ever goes back. {@code -Drowlock.systemtest.churn=PT1H} makes it an hour.
  */
 @LongTier
 class GroupChurnTest {
@@ -69,7 +70,7 @@ class GroupChurnTest {
         server.close();
     }
 
-    /** All waiting within is bounded; this limit is only above every length that somebody may ask for. */
+    /** Every wait inside is bounded. This limit only has to exceed any duration that may be configured. */
     @Test
     @Timeout(value = 2, unit = TimeUnit.DAYS)
     void nothingIsMissedAndNoCommittedOffsetGoesBack() {
@@ -79,7 +80,7 @@ class GroupChurnTest {
                 CommittedOffsetsWatch watch = new CommittedOffsetsWatch(server, group)) {
             churn(new Random(SEED), watch);
             traffic.close();
-            // On a busy machine fifty members may never all show in time that they live.
+            // On a busy machine, 50 members may never all send their heartbeats in time.
             members.forEach(GroupMember::tellToClose);
             leaving.addAll(members);
             members.clear();
@@ -131,7 +132,7 @@ class GroupChurnTest {
         leaving.removeIf(GroupMember::hasEnded);
     }
 
-    /** What one member does: it commits what it has processed, and when a rebalance comes between, after that. */
+    /** The work of one member. It commits what it has processed, after the rebalance if one intervenes. */
     private final class Worker implements GroupMember.Work {
         private boolean owesACommit;
 

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Many groups at once. What a thousand of them cost is measured by {@code src/harness/bench}. */
+/** Tests many groups at once. {@code src/harness/bench} measures the cost of 1,000 groups. */
 @ExtendWith(SharedBroker.class)
 class GroupCrowdTest {
     private static final int GROUPS = 100;
@@ -63,7 +63,7 @@ class GroupCrowdTest {
                         .collect(Collectors.toSet()));
     }
 
-    /** Whose last word was lost with its connection is missed when its session of 45 s is over. */
+    /** A member whose last request was lost with its connection is removed when its 45 s session expires. */
     private static void awaitEmpty(Admin admin, List<String> names) {
         Wait.await("all groups are empty")
                 .atMost(Clients.PATIENCE.multipliedBy(3))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An operator has locked a group's row in SQL, and went for lunch. */
+/** Tests a group whose row an operator has locked in SQL and not released. */
 class GroupLockedRowTest {
     private static final int SLOTS = 64;
     private static final int FREE_GROUPS = 3;
@@ -77,7 +77,7 @@ class GroupLockedRowTest {
         return Map.of(partition, new OffsetAndMetadata(offset));
     }
 
-    /** Of the same slot, so that their commits go the same way. */
+    /** Returns groups of the same slot, so that their commits take the same path. */
     private static List<String> groupsBeside(String group) {
         List<String> beside = new ArrayList<>();
         for (int i = 0; beside.size() < FREE_GROUPS; i++) {

@@ -17,16 +17,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer with a thread of its own, as a service runs one: it polls and works until it is told to end. Only that thread touches the consumer; what is asked
- * here may be asked from any.
+ * A consumer on its own thread, as a service runs one. It polls and processes until it is stopped. Only that thread
+ * touches the consumer; any thread may call the accessors.
  */
 final class GroupMember implements AutoCloseable {
-    /** What is done with what a poll brought, also when it brought nothing; on the member's thread. */
+    /** Processes the result of each poll, even an empty one, on the member's thread. */
     interface Work {
         void on(Consumer<byte[], byte[]> consumer, ConsumerRecords<byte[], byte[]> records);
     }
 
-    /** Published after each poll, so that what stands in it belongs together. */
+    /** A consistent snapshot, published after each poll. */
     private record View(Set<TopicPartition> held, int rebalances, int generation, String memberId) {}
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -94,7 +94,7 @@ final class GroupMember implements AutoCloseable {
         }
     }
 
-    /** What the group gave it, as its rebalance listener was told. */
+    /** The assigned partitions, as reported to the rebalance listener. */
     Set<TopicPartition> held() {
         return view.held();
     }
@@ -104,36 +104,36 @@ final class GroupMember implements AutoCloseable {
         return view.rebalances();
     }
 
-    /** Of its last poll; -1 before it is in the group. */
+    /** The generation at its last poll; -1 before it has joined. */
     int generation() {
         return view.generation();
     }
 
-    /** Of its last poll; empty before it is in the group. */
+    /** The member id at its last poll; empty before it has joined. */
     String memberId() {
         return view.memberId();
     }
 
-    /** What ended it, if it did not end as told. */
+    /** The exception that ended the member, if it ended unexpectedly. */
     @Nullable
     Throwable failure() {
         return failure;
     }
 
-    /** Ends it in order; it leaves the group, unless it is a static member. */
+    /** Closes the member cleanly; it leaves the group, unless it is a static member. */
     @Override
     public void close() {
         tellToClose();
         awaitEnd();
     }
 
-    /** Ends it in order; it leaves the group even as a static member. */
+    /** Closes the member cleanly; it leaves the group even as a static member. */
     void leave() {
         tell(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
         awaitEnd();
     }
 
-    /** Ends it as a crash does: the group hears nothing of it. */
+    /** Ends the member as a crash would, without notifying the group. */
     void abandon() {
         tellToVanish();
         awaitEnd();
@@ -169,7 +169,7 @@ final class GroupMember implements AutoCloseable {
         return !thread.isAlive();
     }
 
-    /** Fails if it ended otherwise than as told. */
+    /** Fails if the member ended unexpectedly. */
     void assertNotFailed() {
         if (failure != null) {
             throw new AssertionError("a member failed", failure);

@@ -38,8 +38,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * PostgreSQL is away while a group works: commits are refused in a way that clients try again, consumers go on receiving, the group stays as it is, and all resumes
- * by itself; settings cannot be changed until then, and who wants it is told in time. {@code -Drowlock.systemtest.postgres-away=PT1M} makes it a minute.
+ * Tests a working group while PostgreSQL is down. Commits are rejected with a retriable error, consumers keep
+ * receiving, the group is unchanged, and everything resumes by itself. Until then, a request to change settings fails
+ * in time. {@code -Drowlock.systemtest.postgres-away=PT1M} makes the outage last a minute.
  */
 class GroupPostgresAwayTest {
     private static final Duration LENGTH =
@@ -74,7 +75,7 @@ class GroupPostgresAwayTest {
         node.close();
     }
 
-    /** It neither answers nor breaks its connections, as when the network swallows everything. */
+    /** PostgreSQL neither responds nor closes its connections, as when the network drops all packets. */
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     @LongTier
@@ -110,7 +111,7 @@ class GroupPostgresAwayTest {
 
     private static KafkaFuture<Void> changeRetention(Admin admin, String topic, Duration patience) {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry("retention.ms", "7777777"), AlterConfigOp.OpType.SET);
-        // The client tries again until then, whatever the node says.
+        // The client retries until then, whatever the node responds.
         AlterConfigsOptions options = new AlterConfigsOptions().timeoutMs((int) patience.toMillis());
         return admin.incrementalAlterConfigs(
                         Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(set)), options)
@@ -122,13 +123,16 @@ class GroupPostgresAwayTest {
         ProcessHandle postmaster = node.postmaster().orElseThrow();
         frozen.add(postmaster);
         signal("-STOP", frozen);
-        // Before the postmaster, which removes those that have ended as soon as it goes on.
+        // Before the postmaster, which removes those that have ended as soon as it resumes.
         frozen.addAll(0, postmaster.descendants().toList());
         signal("-STOP", frozen);
         return frozen;
     }
 
-    /** Who comes and who is gone meanwhile changes the group when PostgreSQL is back; who stays goes on until then. */
+    /**
+     * Members that join or leave meanwhile change the group once PostgreSQL is back. The other members keep working
+     * until then.
+     */
     @Test
     void membersComeAndGoWhileItIsFrozen() {
         String topic = Clients.topic(node, "changing", PARTITIONS, Map.of());
@@ -136,7 +140,7 @@ class GroupPostgresAwayTest {
         try (GroupMember stays = GroupMember.join(node, group, List.of(topic), config, this::commitAcrossRebalances);
                 GroupMember goes = GroupMember.join(node, group, List.of(topic), config, this::commitAcrossRebalances);
                 Traffic traffic = trafficOnceShared(topic, List.of(stays, goes))) {
-            // Then both know where to read, which nobody is told without PostgreSQL.
+            // Then both know their start offsets, which cannot be fetched without PostgreSQL.
             Wait.until("all commit", () -> acknowledged.size() == PARTITIONS);
             List<ProcessHandle> frozen = freeze();
             GroupMember comes = GroupMember.join(node, group, List.of(topic), config, this::commitAcrossRebalances);
@@ -181,7 +185,7 @@ class GroupPostgresAwayTest {
         });
     }
 
-    /** One that only runs may end again, because something of the last one is still there. */
+    /** A server that is merely running may exit again, because of leftovers from the previous one. */
     private static boolean answers() {
         try (Connection connection = node.postgres().connect()) {
             return connection.isValid(10);
@@ -230,7 +234,7 @@ class GroupPostgresAwayTest {
         }
     }
 
-    /** Whoever is given a partition reads again what the one before could not commit in time. */
+    /** The new owner of a partition reads again what the previous owner could not commit in time. */
     private static Traffic trafficOnceShared(String topic, List<GroupMember> members) {
         Wait.until(
                 "evenly shared",
@@ -238,7 +242,7 @@ class GroupPostgresAwayTest {
         return new Traffic(node, topic, PARTITIONS, Duration.ofMillis(20));
     }
 
-    /** As an application that would rather go on than wait: what is refused now is contained in the next commit. */
+    /** Commits like an application that prefers not to wait: the next commit covers a rejected one. */
     private void commitAtOnce(Consumer<byte[], byte[]> consumer, ConsumerRecords<byte[], byte[]> records) {
         received.add(records);
         Map<TopicPartition, OffsetAndMetadata> offsets = positions(consumer);
@@ -257,7 +261,7 @@ class GroupPostgresAwayTest {
         try {
             commitAtOnce(consumer, records);
         } catch (RebalanceInProgressException | CommitFailedException expected) {
-            // Whoever has the partition after the rebalance reads from the last commit and commits again.
+            // The partition's owner after the rebalance reads from the last commit and commits again.
         }
     }
 

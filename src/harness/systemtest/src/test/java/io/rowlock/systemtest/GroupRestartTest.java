@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A working group does not notice that its node was stopped or killed and started again: no commit is lost, nobody rebalances, nothing is read twice. */
+/**
+ * Tests that a restart of its node, after a stop or a kill, does not affect a working group. No commit is lost, no
+ * member rebalances, and no record is read twice.
+ */
 class GroupRestartTest {
     private static final int PARTITIONS = 6;
     private static final int MEMBERS = 3;
@@ -33,15 +36,15 @@ class GroupRestartTest {
     static final OutputOnFailure OUTPUT = new OutputOnFailure(server);
 
     /**
-     * A client whose only broker is away forgets all topics (KIP-899), and if it leads its group it may join again for that before
-     * it has learned of them anew, whatever the broker does. And a commit waits for as long as a start may take.
+     * A client whose only broker is down forgets all topics (KIP-899). If it leads its group, it may then rejoin before
+     * it has rediscovered them, whatever the broker does. Also, a commit must wait as long as a start may take.
      */
     private static final Map<String, Object> STEADY =
             Map.of("metadata.recovery.strategy", "none", "default.api.timeout.ms", 300_000);
 
     private final OffsetLedger received = new OffsetLedger();
 
-    /** What the last commit of each partition said that was answered for. */
+    /** The last acknowledged commit of each partition. */
     private final Map<TopicPartition, Long> acknowledged = new ConcurrentHashMap<>();
 
     private final String group = Clients.uniqueName("restarted");

@@ -13,13 +13,13 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
 import org.junit.jupiter.api.Test;
 
-/** {@code group.max.size}, with stock consumers. */
+/** Tests {@code group.max.size} with stock consumers. */
 class GroupSizeTest {
     private static final int SIZE_MAX = 2;
     private static final int PARTITIONS = 4;
 
     @Test
-    void oneMoreThanMayComeInIsTurnedAwayUntilAnotherLeaves() {
+    void aMemberOverTheLimitIsRejectedUntilAnotherLeaves() {
         Map<String, String> settings =
                 Map.of("group.max.size", Integer.toString(SIZE_MAX), "group.initial.rebalance.delay.ms", "0");
         try (ServerProcess server = Target.current().create("group-size", settings)) {

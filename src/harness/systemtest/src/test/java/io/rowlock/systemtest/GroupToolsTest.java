@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache Kafka's own command line tools for groups, as an operator types them. */
+/** Tests Apache Kafka's command line tools for groups, as an operator runs them. */
 @ExtendWith(SharedBroker.class)
 class GroupToolsTest {
     private static final String GROUPS = "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand";

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A group's whole life in every version of every API that clients old and new use for it. */
+/** Tests a group's whole life cycle in every version of every API that old and new clients use for it. */
 @ExtendWith(SharedBroker.class)
 class GroupVersionsTest {
     private static final List<ApiKeys> APIS = List.of(

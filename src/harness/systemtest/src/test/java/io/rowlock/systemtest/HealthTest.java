@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The probes of a node that is alone: alive is what a restart would not mend. */
+/** Tests the health probes of a single node. Liveness fails only for faults that a restart would fix. */
 class HealthTest {
     private static final int debugPort = FreePorts.take();
     private static final RowlockProcess node =
@@ -56,7 +56,7 @@ class HealthTest {
 
     @Test
     @LongTier
-    void aListenerThatDoesNotAnswerIsNotReady() throws Exception {
+    void aListenerThatDoesNotRespondIsNotReady() throws Exception {
         http.awaitPass("ready");
         try (StandingThread standing = StandingThread.in(debugPort, "vert.x-eventloop-thread")) {
             assertThat(standing).isNotNull();
@@ -66,7 +66,7 @@ class HealthTest {
     }
 
     @Test
-    void aPausedNodeAnswersNoProbe() {
+    void aPausedNodeRespondsToNoProbe() {
         http.awaitPass("live");
         node.pause();
         try {

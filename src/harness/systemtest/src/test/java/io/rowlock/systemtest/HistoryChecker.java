@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What producers were told, consumers saw, and groups committed, in a run in which anything may have failed; and whether it
- * belongs together. Records are known by producer and number: a producer sends rising numbers to each partition. Thread-safe.
+ * Records acknowledgements, received records and commits in a run with arbitrary faults, and checks that they are
+ * consistent. A record is identified by producer and number: a producer sends increasing numbers to each partition.
+ * Thread-safe.
  */
 final class HistoryChecker {
 
-    /** What must not happen. */
+    /** The kinds of violation. */
     enum Violation {
         /** Acknowledged, and not in the log. */
         LOST,
@@ -26,11 +27,14 @@ final class HistoryChecker {
         DUPLICATED,
         /** In the log in another order than it was sent in. */
         REORDERED,
-        /** In the log, below what the group consumed, and never received. */
+        /** In the log, below the group's consumed offset, and never received. */
         UNSEEN,
         /** Another record was seen at that offset, or the acknowledgement named another one. */
         INCONSISTENT,
-        /** A consumer was given an offset that is not beyond the one before, without having been assigned the partition anew. */
+        /**
+         * A consumer was given an offset that is not beyond the one before, without having been assigned the partition
+         * again.
+         */
         POLLED_BACK,
         /** A group's committed offset is lower than one that was acknowledged before. */
         COMMITTED_BACK
@@ -63,7 +67,7 @@ final class HistoryChecker {
         }
     }
 
-    /** The producer was told that its record stands at that offset. */
+    /** Records that the producer received an acknowledgement with that offset. */
     synchronized void acknowledged(int producer, int number, TopicPartition partition, long offset) {
         acknowledgements++;
         Sent sent = new Sent(producer, number);
@@ -103,14 +107,14 @@ final class HistoryChecker {
         committed.computeIfAbsent(group, g -> new HashMap<>()).merge(partition, offset, Math::max);
     }
 
-    /** What was acknowledged as committed until now: whoever asks from now on must not be told less. */
+    /** The acknowledged commits so far. Any later query must return at least these offsets. */
     synchronized Map<TopicPartition, Long> committedUntilNow(String group) {
         return Map.copyOf(committed.getOrDefault(group, Map.of()));
     }
 
     /**
-     * What groups committed is kept where it was put back to an older state: what was acknowledged since {@code then} is gone by
-     * right, and nothing before.
+     * Records that the store of committed offsets was restored to an older state. Commits acknowledged since
+     * {@code then} may be lost, but no earlier ones.
      *
      * @param then {@link #committedUntilNow} of that time
      */
@@ -118,7 +122,7 @@ final class HistoryChecker {
         committed.put(group, new HashMap<>(then));
     }
 
-    /** The coordinator told what the group has committed, when asked after {@link #committedUntilNow}. */
+    /** Records the committed offset that the coordinator returned for a query sent after {@link #committedUntilNow}. */
     synchronized void committedSeen(String group, Map<TopicPartition, Long> untilThen, Map<TopicPartition, Long> told) {
         untilThen.forEach((partition, least) -> {
             Long now = told.get(partition);
@@ -130,7 +134,7 @@ final class HistoryChecker {
         });
     }
 
-    /** The record stands in the log; to be told of all that do, in their order, when all faults are over. */
+    /** Records that the record is in the log. Call for every record, in log order, after all faults have ended. */
     synchronized void inLog(TopicPartition partition, long offset, int producer, int number) {
         Sent record = new Sent(producer, number);
         logs.computeIfAbsent(partition, p -> new TreeMap<>()).put(offset, record);
@@ -148,9 +152,9 @@ final class HistoryChecker {
     }
 
     /**
-     * All that was violated. To be asked once, after the logs.
+     * Returns all violations. Call once, after the logs are recorded.
      *
-     * @param consumedAll whether every record was to be received by somebody
+     * @param consumedAll whether every record should have been received by a consumer
      */
     synchronized Map<Violation, List<String>> violations(boolean consumedAll) {
         acknowledged.forEach((partition, records) -> records.forEach((offset, sent) -> {

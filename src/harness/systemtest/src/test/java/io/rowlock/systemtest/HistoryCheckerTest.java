@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The checker finds each thing that it is there for, and nothing where all is well. */
+/** Tests that the checker finds each kind of violation, and none in a correct history. */
 class HistoryCheckerTest {
     private static final TopicPartition P = new TopicPartition("t", 0);
 
@@ -121,7 +121,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void whatTheStoreLostIsGoneByRightAndNothingElse() {
+    void onlyCommitsLostInARestoreMayBeMissing() {
         end();
         Map<TopicPartition, Long> then = checker.committedUntilNow("g");
         checker.committed("g", P, 13);

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Very many connections, connections that come and go, and clients that are slow or vanish, against a node with a heap of 512
- * MiB. Another client is served on its connections all the time; memory stays within what the node's bounds say, and is
- * there again afterwards. What was measured is printed.
+ * Tests a node with a 512 MiB heap against very many connections, connection churn, and clients that are slow or
+ * vanish. Another client is served on its connections throughout. Memory stays within the node's limits and is released
+ * afterwards. The test prints its measurements.
  */
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -51,9 +51,9 @@ class HostileClientsTest {
     private static final int IDLE = Integer.getInteger("rowlock.systemtest.idle-connections", 10_000);
     private static final int PER_ADDRESS = 2_000;
 
-    /** What an idle connection may take of the heap: objects of Netty, Vert.x and the broker, and no buffer. */
+    /** The heap that an idle connection may use: objects of Netty, Vert.x and the broker, and no buffer. */
     private static final long IDLE_HEAP_BYTES_MAX = 8 * 1024;
-    /** What one that has sent a part of a request may take besides, mostly outside of the heap: a small buffer. */
+    /** The additional memory that a connection with a partial request may use, mostly off-heap: a small buffer. */
     private static final long BEGUN_BYTES_MAX = 4 * 1024;
     /** Memory that the JVM and its allocators take and keep, whatever it was for. */
     private static final long SLACK_KIB = 128 * 1024;
@@ -134,7 +134,7 @@ class HostileClientsTest {
             for (int i = 0; i < IDLE; i++) {
                 idle.add(connect(i));
             }
-            // The node gives up some that it had before, its own as well as connections of the last test.
+            // The node closes some earlier descriptors: its own, and connections of the previous test.
             awaitOpenFiles("nearly all accepted", files -> files >= filesBefore + IDLE - IDLE / 20);
             NodeMemory open = NodeMemory.of(SERVER);
             long perIdle = (open.heapKib() - before.heapKib()) * 1024 / IDLE;
@@ -206,7 +206,7 @@ class HostileClientsTest {
     }
 
     @Test
-    void thousandsOfRequestsAtOnceAreAnsweredInOrder() throws Exception {
+    void thousandsOfPipelinedRequestsGetResponsesInOrder() throws Exception {
         int requests = 20_000;
         try (SocketChannel channel = connect(0)) {
             Thread writer = new Thread(() -> {
@@ -233,7 +233,7 @@ class HostileClientsTest {
         report(requests + " requests without waiting");
     }
 
-    /** They ask for all of a topic again and again, and take none of it, or a little at a time. */
+    /** The clients repeatedly fetch a whole topic, and read the responses slowly or not at all. */
     @Test
     void slowReadersHoldNoMemory() throws Exception {
         String topic = filledTopic(16);
@@ -261,7 +261,7 @@ class HostileClientsTest {
             NodeMemory during = NodeMemory.of(SERVER);
             report("100 clients that take less than they ask for: " + (during.heapKib() - before.heapKib())
                     + " KiB more heap, " + (during.residentKib() - before.residentKib()) + " KiB more resident");
-            // Each may hold a receive buffer with requests, and answers of which the records stay in files.
+            // Each may hold a receive buffer with requests, and responses whose records stay in files.
             assertThat(during.residentKib() - before.residentKib()).isLessThan(SLACK_KIB + 100 * 1_024);
         } finally {
             for (SocketChannel reader : readers) {
@@ -300,7 +300,7 @@ class HostileClientsTest {
 
     /** Each is of as many elements as one request may have, and they come together. */
     @Test
-    void theDearestRequestsAllAtOnceFitIntoTheHeap() throws Exception {
+    void theMostExpensiveRequestsAllAtOnceFitIntoTheHeap() throws Exception {
         int topics = 250_000;
         byte[] request = frame(RawConnection.request(OFFSET_FOR_LEADER_EPOCH, 2, 7, data -> {
             data.writeInt(topics);
@@ -339,7 +339,7 @@ class HostileClientsTest {
 
     /** A byte at a time, all the while the others are served; then half of the clients vanish. */
     @Test
-    void requestsThatDripInAreAnsweredAndHoldNobodyUp() throws Exception {
+    void slowlySentRequestsAreServedAndBlockNoOtherClient() throws Exception {
         List<SocketChannel> dripping = new ArrayList<>();
         byte[] request = frame(RawConnection.request(METADATA, 1, 7, data -> data.writeInt(0)));
         for (int i = 0; i < 200; i++) {

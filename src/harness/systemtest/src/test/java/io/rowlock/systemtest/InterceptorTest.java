@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Interceptors, as tracing and auditing put them into stock clients, see records, acknowledgements, commits and which cluster it is. */
+/**
+ * Tests that client interceptors, as used for tracing and auditing, see records, acknowledgements, commits and the
+ * cluster's identity.
+ */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "interceptors of producers and consumers")
 class InterceptorTest {
@@ -33,7 +36,7 @@ class InterceptorTest {
     private static final List<Long> COMMITTED = new ArrayList<>();
     private static final List<String> CLUSTERS = new ArrayList<>();
 
-    /** Made by the client, so what it sees stands in static fields. */
+    /** A producer interceptor. The client instantiates it, so it records its observations in static fields. */
     public static final class OfProducer implements ProducerInterceptor<byte[], byte[]>, ClusterResourceListener {
         @Override
         public ProducerRecord<byte[], byte[]> onSend(ProducerRecord<byte[], byte[]> sent) {
@@ -63,7 +66,7 @@ class InterceptorTest {
         public void close() {}
     }
 
-    /** On the thread of the test. */
+    /** A consumer interceptor, which runs on the test's thread. */
     public static final class OfConsumer implements ConsumerInterceptor<byte[], byte[]> {
         @Override
         public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> consumed) {

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Topics by the names that Apache Kafka keeps for itself. Rowlock keeps nothing in them, and makes none by itself; where
- * somebody does, clients are told what Apache Kafka tells them.
+ * Tests topics with the names that Apache Kafka reserves. Rowlock stores nothing in them and does not create them. If a
+ * user does, clients receive the same responses as from Apache Kafka.
  */
 @ExtendWith(SharedBroker.class)
 class InternalTopicsTest {

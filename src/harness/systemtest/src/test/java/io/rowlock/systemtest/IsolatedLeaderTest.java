@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader that PostgreSQL and clients reach, and its followers do not. */
+/** Tests a leader that PostgreSQL and clients can reach, but its followers cannot. */
 @LongTier
 class IsolatedLeaderTest {
     private static final int RECORDS = 100;
@@ -34,7 +34,7 @@ class IsolatedLeaderTest {
         return Clients.topic(cluster, stem, List.of(List.of(1, 2, 3)), Map.of("min.insync.replicas", "2"));
     }
 
-    /** Producers ask for acknowledgement by all, and wait for as long as they do by default. */
+    /** Producers use {@code acks=all} and their default timeouts. */
     private static void fillWithoutTheLeader(String topic) {
         List<TopicPartition> only = List.of(new TopicPartition(topic, 0));
         long start = System.nanoTime();
@@ -50,7 +50,7 @@ class IsolatedLeaderTest {
         return members.size() == Cluster.NODES;
     }
 
-    /** The one of the two that the other hears first. */
+    /** The new leader is the follower that the other one hears from first. */
     private static void assertLedByAnother(String topic) {
         assertThat(cluster.query(LEADER.formatted(topic))).singleElement().isIn(2, 3);
     }
@@ -65,9 +65,9 @@ class IsolatedLeaderTest {
         cluster.awaitInSync(topic);
     }
 
-    /** As behind a wall that lets connections out and none in. */
+    /** As behind a firewall that allows only outgoing connections. */
     @Test
-    void itDoesNotLeadAgainAsLongAsOnlyItHearsTheOthers() {
+    void itDoesNotLeadAgainWhileOnlyItsOutgoingConnectionsWork() {
         String topic = topic("half-isolated");
         Clients.fill(cluster, List.of(new TopicPartition(topic, 0)), RECORDS);
         for (int follower : List.of(2, 3)) {

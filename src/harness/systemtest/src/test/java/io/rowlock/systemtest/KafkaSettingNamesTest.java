@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every setting that Apache Kafka's own definitions have is described, accepts its default, and changes at run time as
- * there. The definitions are those that make Kafka's documentation.
+ * Tests that every setting that Apache Kafka's own definitions have is described, accepts its default, and changes at
+ * run time as in Kafka. The definitions are those that make Kafka's documentation.
  */
 @ExtendWith(SharedBroker.class)
 class KafkaSettingNamesTest {
@@ -46,7 +46,7 @@ class KafkaSettingNamesTest {
         assumeTrue(Target.current() == Target.ROWLOCK);
     }
 
-    /** Kafka's settings by name, each with how it is updated, if that is said. */
+    /** Kafka's settings by name, each with how it is updated, if that is documented. */
     private static Map<String, String> settings(String definitions) {
         String html = KafkaTool.run(definitions).expectSuccess().out();
         Map<String, String> settings = new LinkedHashMap<>();

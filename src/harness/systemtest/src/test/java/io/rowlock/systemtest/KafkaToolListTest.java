@@ -40,13 +40,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
- * Every command line tool of Apache Kafka's distribution either works or says what is missing, and none waits for what will not come: the table
- * {@code kafka-tools.csv}. What the tools that people use most print is looked at more closely in {@link KafkaToolsTest} and {@link GroupToolsTest}.
+ * Tests Apache Kafka's command line tools against the table {@code kafka-tools.csv}. Every tool in the distribution
+ * either works or reports what is missing, and none hangs. {@link KafkaToolsTest} and {@link GroupToolsTest} check the
+ * output of the most used tools in more detail.
  */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaToolListTest {
-    /** Of the tools that are run. */
+    /** The version of the tools that are run. */
     static final String VERSION = "4.4.0";
 
     private static final String TABLE = "/kafka-tools.csv";
@@ -62,7 +63,7 @@ class KafkaToolListTest {
         this.words = prepare(directory);
     }
 
-    /** What the words of the table stand for; longer words first, since one may begin as another. */
+    /** The values of the table's placeholders. Longer ones come first, because one may be a prefix of another. */
     private Map<String, String> prepare(Path directory) {
         String topic = Clients.topic(server, "tools", 2, Map.of());
         String group = Clients.uniqueName("tools-group");
@@ -175,7 +176,7 @@ class KafkaToolListTest {
         assertThat(ProjectLayout.kafkaJars()).extracting(File::getName).contains("kafka-tools-" + VERSION + ".jar");
     }
 
-    /** As it stands in the file. */
+    /** The table as it is in the file. */
     static String table() {
         try (InputStream table = Objects.requireNonNull(KafkaToolListTest.class.getResourceAsStream(TABLE))) {
             return new String(table.readAllBytes(), StandardCharsets.UTF_8);

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Apache Kafka's own command line tools, as a user types them. */
+/** Tests Apache Kafka's command line tools, as a user runs them. */
 @ExtendWith(SharedBroker.class)
 class KafkaToolsTest {
     private static final String PRODUCER = "org.apache.kafka.tools.ConsoleProducer";

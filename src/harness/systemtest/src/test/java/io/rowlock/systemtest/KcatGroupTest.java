@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** kcat's balanced consumer ({@code -G}): librdkafka's groups with automatic commits. */
+/** Tests kcat's balanced consumer ({@code -G}): librdkafka's groups with automatic commits. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kcat", version = "1.7.1 with librdkafka 2.0.2", what = "groups with automatic commits")
 class KcatGroupTest {
@@ -47,7 +47,7 @@ class KcatGroupTest {
         return RunningCommand.start(command);
     }
 
-    /** What the member said last about its partitions; none before it said anything, or when all were taken from it. */
+    /** The partitions that the member last reported. Empty before its first report, or when all were revoked. */
     private static Set<Integer> owned(RunningCommand member) {
         String last = member.errLines().stream()
                 .filter(line -> line.contains("rebalanced"))
@@ -81,7 +81,7 @@ class KcatGroupTest {
                 .toList();
     }
 
-    /** Ten records to each partition; what a member prints for them. */
+    /** Writes 10 records to each partition, and returns the lines that a member prints for them. */
     private static List<String> produce(ServerProcess server, String topic, String round) {
         List<String> lines = new ArrayList<>();
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of())) {
@@ -144,10 +144,10 @@ class KcatGroupTest {
         return owned(first).size() == 2 && owned(second).size() == 2 && both.size() == PARTITIONS;
     }
 
-    /** A killed member says nothing, so its partitions move when its session has timed out. */
+    /** A killed member sends nothing, so its partitions move when its session has timed out. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void whatAKilledMemberHadIsTakenOverWhenItsSessionHasTimedOut(ServerProcess server) {
+    void aKilledMembersPartitionsMoveWhenItsSessionTimesOut(ServerProcess server) {
         String topic = Clients.topic(server, "kcat-killed", PARTITIONS, Map.of());
         String[] config = {"-X", "session.timeout.ms=15000"};
         try (RunningCommand first = member(server, topic, config);
@@ -160,7 +160,7 @@ class KcatGroupTest {
 
             second.kill();
             produced.addAll(produce(server, topic, "b"));
-            // Of what the killed member had not committed the other may read some again.
+            // The other member may read again some records that the killed member had not committed.
             Wait.await("all records are consumed")
                     .untilAsserted(() -> assertThat(consumed(first, second))
                             .as("%s%n%s", first, second)

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** librdkafka's view of the broker, by Debian's kcat. Without kcat these tests are skipped, except on CI, where that is a failure. */
+/**
+ * Tests the broker with librdkafka, through Debian's kcat. Without kcat these tests are skipped, except on CI, where
+ * that is a failure.
+ */
 @ExtendWith(SharedBroker.class)
 @Proves(
         client = "kcat",
@@ -33,7 +36,7 @@ class KcatTest {
         RequiredTool.isThere(RequiredTool.isOnPath("kcat"), "kcat", "Debian: apt-get install kcat");
     }
 
-    /** Waits for answers for a minute: the five seconds of its own are few on a busy machine. */
+    /** Waits a minute for responses, because kcat's default of 5 s is too short on a busy machine. */
     private static CommandResult kcat(ServerProcess server, String input, String... arguments) {
         List<String> command = new ArrayList<>(List.of("kcat", "-m", "60", "-b", server.bootstrap()));
         command.addAll(List.of(arguments));
@@ -93,7 +96,7 @@ class KcatTest {
     }
 
     @Test
-    void asksForOffsetsByTime(ServerProcess server) {
+    void queriesOffsetsByTime(ServerProcess server) {
         String topic = Clients.topic(server, "kcat-query", 1, Map.of());
         kcat(server, lines(5), "-P", "-t", topic, "-p", "0", "-K:");
 
@@ -140,7 +143,7 @@ class KcatTest {
     }
 
     @Test
-    void transactionsAreRefusedWithAReason(ServerProcess server) {
+    void transactionsAreRejectedWithAReason(ServerProcess server) {
         assumeTrue(Target.current() == Target.ROWLOCK);
         List<String> command =
                 List.of("kcat", "-m", "60", "-b", server.bootstrap(), "-P", "-t", "any", "-X", "transactional.id=any");

@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * SIGKILL and restart, again and again, under idempotent producers and one that is not. After each round all that is in the log
- * is read: what was there before is there unchanged, epochs grew, and every acknowledged record stands where it was acknowledged,
- * those of the idempotent producers once and in order. {@code -Drowlock.systemtest.kills=50} for more rounds.
+ * Tests repeated SIGKILL and restart under idempotent producers and one non-idempotent producer. After each round the
+ * test reads the whole log. Earlier records are unchanged, epochs have grown, and every acknowledged record is at its
+ * acknowledged offset. Records of idempotent producers appear once and in order. Use
+ * {@code -Drowlock.systemtest.kills=50} for more rounds.
  */
 @LongTier
 class KillLoopTest {

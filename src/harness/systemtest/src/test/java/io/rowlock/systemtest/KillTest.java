@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Records of mixed sizes from five idempotent producers, one for each codec, while the broker is killed with SIGKILL and restarted several times:
- * afterwards every record is there once, in the order it was sent, at the offset that was acknowledged.
+ * Tests that records survive several restarts after SIGKILL. Five idempotent producers, one per codec, send records of
+ * mixed sizes. Afterwards every record is present once, in send order, at its acknowledged offset.
  */
 @BothTiers
 class KillTest {

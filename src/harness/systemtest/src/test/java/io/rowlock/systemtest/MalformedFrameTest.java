@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Frames that no honest client sends get the protocol's error or a closed connection. After every one of them a bystander, connected since before, is served
- * on the same connection, and the broker's memory is no larger than its limits allow.
+ * Tests that malformed frames get the protocol's error or a closed connection. After each one, a bystander is still
+ * served on its existing connection, and the broker's memory is within its limits.
  */
 @ExtendWith(SharedBroker.class)
 class MalformedFrameTest {
@@ -129,16 +129,19 @@ class MalformedFrameTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("bytesThatEndAConnection")
-    void whatCannotBeUnderstoodEndsItsConnection(String name, byte[] bytes) {
+    void aMalformedFrameClosesItsConnection(String name, byte[] bytes) {
         try (RawConnection connection = new RawConnection(server)) {
             connection.send(bytes);
             assertThat(connection.receive()).as(name).isNull();
         }
     }
 
-    /** KIP-511: the answer is in version 0, whatever was asked, so that any client can read which versions there are. */
+    /**
+     * KIP-511: the response is in version 0 whatever the request's version, so that any client can read the supported
+     * versions.
+     */
     @Test
-    void anUnknownVersionOfApiVersionsIsAnsweredInVersionZero() {
+    void anUnknownVersionOfApiVersionsGetsAVersionZeroResponse() {
         try (RawConnection connection = new RawConnection(server)) {
             connection.sendFrame(RawConnection.request(API_VERSIONS, 99, 77, data -> data.writeInt(0)));
             ByteBuffer answer = Objects.requireNonNull(connection.receive());
@@ -161,7 +164,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void manyRequestsAtOnceAreAnsweredInTheirOrder() {
+    void pipelinedRequestsGetResponsesInOrder() {
         try (RawConnection connection = new RawConnection(server)) {
             for (int i = 0; i < 200; i++) {
                 int correlationId = i;
@@ -178,7 +181,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void aRequestThatDripsInByteByByteIsAnswered() throws InterruptedException {
+    void aRequestSentByteByByteGetsAResponse() throws InterruptedException {
         try (RawConnection connection = new RawConnection(server)) {
             for (byte one : frame(RawConnection.request(API_VERSIONS, 0, 5, data -> {}))) {
                 connection.send(one);
@@ -200,7 +203,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void halfSentFramesHoldNobodyUp() {
+    void halfSentFramesBlockNoOtherClient() {
         List<RawConnection> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 300; i++) {
@@ -233,7 +236,10 @@ class MalformedFrameTest {
         }
     }
 
-    /** A client that asks and never listens: the broker must stop reading from it, rather than keep its answers. */
+    /**
+     * The broker must stop reading from a client that sends requests but never reads, instead of buffering its
+     * responses.
+     */
     @Test
     void aClientThatNeverReadsIsNotReadFromForEver() throws IOException {
         byte[] request = frame(RawConnection.request(METADATA, 1, 1, data -> data.writeInt(-1)));

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** More partitions than files may be open: all are served, across a kill and a stop, and the handles stay bounded. */
+/**
+ * Tests more partitions than the open-file limit. All are served across a kill and a stop, and the number of handles
+ * stays bounded.
+ */
 @LongTier
 class ManyPartitionsTest {
     private static final int PARTITIONS = 2_000;
@@ -25,7 +28,7 @@ class ManyPartitionsTest {
     /** Connections, and the files that are open for a moment. */
     private static final int OTHERS = 100;
 
-    /** 128 + 15: ended by SIGTERM, in order. */
+    /** 128 + 15: a clean exit after SIGTERM. */
     private static final int STOPPED = 143;
 
     private static final ServerProcess server = TestServers.node(

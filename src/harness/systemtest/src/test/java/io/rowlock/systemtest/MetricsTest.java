@@ -26,11 +26,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What three nodes tell Prometheus after some traffic, and what is built and written on it. */
+/**
+ * Tests the Prometheus metrics of three nodes after some traffic, and the alerts, dashboards and docs that use them.
+ */
 class MetricsTest {
     private static final int RECORDS = 200;
     private static final int RECORD_BYTES = 1_000;
-    /** What Prometheus adds itself. */
+    /** The labels that Prometheus adds itself. */
     private static final Set<String> OF_PROMETHEUS = Set.of("instance", "job");
 
     private static final Pattern ALERT =
@@ -91,7 +93,7 @@ class MetricsTest {
     }
 
     @Test
-    void theFiguresAreThoseOfTheTraffic() {
+    void theMetricsMatchTheTraffic() {
         assertThat(seen.sum("rowlock_topic_received_records_total{topic=" + topic + "}"))
                 .isEqualTo(RECORDS);
         assertThat(seen.sum("rowlock_topic_received_bytes_total{topic=" + topic + "}"))
@@ -153,7 +155,7 @@ class MetricsTest {
     }
 
     @Test
-    void alertsAskForWhatIsThereAndAreExplained() throws IOException {
+    void alertsQueryExistingMetricsAndAreExplained() throws IOException {
         String alerts = read("docker/prometheus/alerts.yaml");
         String monitoring = read("docs/manage/monitoring.md");
         Matcher alert = ALERT.matcher(alerts);
@@ -166,7 +168,7 @@ class MetricsTest {
     }
 
     @Test
-    void dashboardsAskForWhatIsThere() throws IOException {
+    void dashboardsQueryExistingMetrics() throws IOException {
         List<String> expressions = new ArrayList<>();
         Matcher panel = PANEL.matcher(read("docker/grafana/dashboards/rowlock.json"));
         while (panel.find()) {

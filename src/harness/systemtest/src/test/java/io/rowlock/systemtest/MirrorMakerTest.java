@@ -19,7 +19,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** MirrorMaker 2 copies a topic from Apache Kafka. If the target rejects one setting, the topic is auto-created with the defaults. */
+/**
+ * Tests that MirrorMaker 2 copies a topic from Apache Kafka. If the target rejects one setting, the topic is
+ * auto-created with the defaults.
+ */
 @LongTier
 @ExtendWith(SharedBroker.class)
 @Proves(

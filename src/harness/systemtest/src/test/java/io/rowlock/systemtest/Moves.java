@@ -10,12 +10,12 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 
-/** Partitions that go to other nodes. */
+/** Helpers that reassign partitions to other nodes. */
 final class Moves {
 
     private Moves() {}
 
-    /** Begins it; {@code targets} are the nodes of each partition, from 0 on. */
+    /** Starts a reassignment; {@code targets} are the nodes of each partition, from 0 on. */
     static void move(Admin admin, String topic, List<List<Integer>> targets) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
         for (int i = 0; i < targets.size(); i++) {
@@ -24,7 +24,10 @@ final class Moves {
         Clients.done(admin.alterPartitionReassignments(wanted).all());
     }
 
-    /** Returns when nothing moves any more, and all are where they are to be, in sync and led. */
+    /**
+     * Returns when no reassignment is in progress, and all partitions have their target replicas, a full ISR and a
+     * leader.
+     */
     static void awaitMoved(Admin admin, String topic, List<List<Integer>> targets) {
         Wait.until("all partitions are on " + targets, () -> {
             if (!Clients.get(admin.listPartitionReassignments().reassignments()).isEmpty()) {

@@ -11,7 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A consumer that names its rack reads from the replica there (KIP-392), and goes on from the leader when that node dies. */
+/**
+ * Tests that a consumer with a rack reads from the replica in that rack (KIP-392), and falls back to the leader when
+ * that node dies.
+ */
 @LongTier
 class NearestReplicaTest {
     private static final int LEADER = 1;
@@ -24,11 +27,11 @@ class NearestReplicaTest {
             Map.of(
                     "rowlock.broker.replica.selector.class",
                     "org.apache.kafka.common.replica.RackAwareReplicaSelector",
-                    // Nobody is deposed who only stands still for a while.
+                    // A node that only stalls for a while must not be fenced.
                     "rowlock.lease.ttl",
                     "20s"));
 
-    /** What the client has measured under that name, with that tag where it is not empty. */
+    /** The client's metric with that name, and with that tag unless it is empty. */
     private static double metric(Consumer<?, ?> consumer, String group, String name, String tag, String value) {
         return consumer.metrics().entrySet().stream()
                 .filter(each -> is(each.getKey(), group, name)

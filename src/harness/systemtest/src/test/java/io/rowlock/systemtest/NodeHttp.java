@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What a node tells over HTTP, asked as Kubernetes and Prometheus do: on a new connection, and not for long. */
+/** Queries a node's HTTP endpoints as Kubernetes and Prometheus do: on a new connection, with a short timeout. */
 final class NodeHttp {
     private static final Duration LIMIT = Duration.ofSeconds(8);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -27,7 +27,7 @@ final class NodeHttp {
 
     private record Answer(int statusCode, String body) {}
 
-    /** Empty where there is none in time. */
+    /** Returns the response, or empty on a timeout. */
     private Optional<Answer> ask(String path) {
         try {
             HttpURLConnection connection =
@@ -35,7 +35,7 @@ final class NodeHttp {
             connection.setConnectTimeout((int) LIMIT.toMillis());
             connection.setReadTimeout((int) LIMIT.toMillis());
             connection.setRequestProperty("Connection", "close");
-            // Of the two formats of metrics the one that names them as Prometheus stores them.
+            // Request the metrics format whose names match those that Prometheus stores.
             connection.setRequestProperty("Accept", "text/plain, application/json");
             int status = connection.getResponseCode();
             try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
@@ -60,7 +60,7 @@ final class NodeHttp {
                 answer -> answer.statusCode() == OK && answer.body().contains(text));
     }
 
-    /** Returns when the probe fails and says {@code why}. */
+    /** Returns when the probe fails and reports {@code why}. */
     void awaitFailure(String probe, String why) {
         await(
                 probe + " fails and says: " + why,
@@ -76,7 +76,7 @@ final class NodeHttp {
                         answer -> answer.filter(awaited).isPresent());
     }
 
-    /** Whether there is any answer. */
+    /** Whether the node responds at all. */
     boolean answers(String probe) {
         return ask("/q/health/" + probe).isPresent();
     }

@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a node takes of its machine, in KiB.
+ * The memory use of a node, in KiB.
  *
- * @param heapKib of objects that live: others leave garbage between a collection and a look at the heap
- * @param residentKib of the process, of which a JVM gives little back
+ * @param heapKib of live objects only, because garbage accumulates between a collection and a reading of the heap
+ * @param residentKib of the process, of which a JVM releases little
  */
 record NodeMemory(long heapKib, long residentKib) {
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");

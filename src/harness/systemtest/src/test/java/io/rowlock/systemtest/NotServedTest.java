@@ -18,7 +18,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What is not served yet is not advertised, so that a stock client says so at once instead of waiting. */
+/** Tests that unsupported features are not advertised, so that a stock client fails immediately instead of waiting. */
 @ExtendWith(SharedBroker.class)
 class NotServedTest {
     NotServedTest() {
@@ -44,7 +44,7 @@ class NotServedTest {
                 new KafkaShareConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         try {
             consumer.subscribe(List.of(Clients.topic(server, "not-served", 1, Map.of())));
-            // This client says so only at the end of a poll.
+            // This client reports the error only at the end of a poll.
             assertThatThrownBy(() -> Wait.until("told so", () -> consumer.poll(Duration.ofMillis(100)) == null))
                     .isInstanceOf(UnsupportedVersionException.class);
         } finally {

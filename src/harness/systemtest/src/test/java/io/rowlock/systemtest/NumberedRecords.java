@@ -7,8 +7,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Records that say who sent them and as which number, with values of mixed sizes that can be told from producer and number alone: so a reader can check every
- * byte without keeping what was sent. Record {@code n} of a producer goes to partition {@code n % partitions}.
+ * Generates records that carry their producer and number. Values have mixed sizes and derive from these two alone, so a
+ * reader can check every byte without storing what was sent. Record {@code n} of a producer goes to partition
+ * {@code n % partitions}.
  */
 final class NumberedRecords {
     private static final int LARGEST_VALUE = 4_096;
@@ -67,7 +68,7 @@ final class NumberedRecords {
         return ByteBuffer.wrap(record.key()).getInt(4);
     }
 
-    /** Whether partition and value are what was sent under this record's key. */
+    /** Whether the partition and the value match the record that was sent with this key. */
     boolean isGenuine(ConsumerRecord<byte[], byte[]> record) {
         int producer = producer(record);
         int number = number(record);

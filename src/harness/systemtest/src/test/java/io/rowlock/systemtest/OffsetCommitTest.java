@@ -27,7 +27,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Committed offsets as a stock consumer writes and reads them, and whose commits are refused. */
+/** Tests committing and fetching offsets with a stock consumer, and which commits are rejected. */
 @ExtendWith(SharedBroker.class)
 class OffsetCommitTest {
     private final String group = Clients.uniqueName("group");
@@ -47,7 +47,7 @@ class OffsetCommitTest {
     }
 
     @Test
-    void whatIsCommittedIsReadBackWithMetadataAndEpoch(ServerProcess server) {
+    void aCommitIsReadBackWithMetadataAndEpoch(ServerProcess server) {
         List<TopicPartition> partitions = Clients.partitions(Clients.topic(server, "committed", 3, Map.of()), 3);
         OffsetAndMetadata full = new OffsetAndMetadata(7, Optional.of(0), "why \u00e9 \u4e16");
         OffsetAndMetadata plain = new OffsetAndMetadata(0);
@@ -85,7 +85,7 @@ class OffsetCommitTest {
     }
 
     @Test
-    void asynchronousCommitsAreAnsweredInOrder(ServerProcess server) {
+    void asynchronousCommitsCompleteInOrder(ServerProcess server) {
         TopicPartition partition = new TopicPartition(Clients.topic(server, "asynchronous", 1, Map.of()), 0);
         try (Consumer<byte[], byte[]> consumer = consumer(server, Map.of())) {
             consumer.assign(List.of(partition));
@@ -94,7 +94,7 @@ class OffsetCommitTest {
         }
     }
 
-    /** False where PostgreSQL took too long for one: to try again is then up to whoever commits like this. */
+    /** False if PostgreSQL took too long for one commit. The caller of such a commit must then retry it. */
     private static boolean areKeptInOrder(Consumer<byte[], byte[]> consumer, TopicPartition partition) {
         AtomicInteger answered = new AtomicInteger();
         AtomicInteger late = new AtomicInteger();
@@ -141,7 +141,10 @@ class OffsetCommitTest {
         }
     }
 
-    /** KIP-62: who is not back within max.poll.interval.ms leaves, and what it commits then must not hide the others' work. */
+    /**
+     * KIP-62: a member that does not poll within max.poll.interval.ms leaves, and its later commits must not overwrite
+     * the others' work.
+     */
     @Test
     void aMemberThatWasTooSlowMayNotCommit(ServerProcess server) {
         List<TopicPartition> partitions = Clients.partitions(Clients.topic(server, "slow", 2, Map.of()), 2);
@@ -189,9 +192,12 @@ class OffsetCommitTest {
         }
     }
 
-    /** A cooperative member goes on between hearing of a rebalance and its end; a commit then is told to wait, not lost. */
+    /**
+     * A cooperative member keeps working during a rebalance. A commit in that time receives an error that asks it to
+     * wait, and is not lost.
+     */
     @Test
-    void aCommitBetweenTheRoundsOfARebalanceIsToldSo(ServerProcess server) {
+    void aCommitBetweenRebalanceRoundsGetsRebalanceInProgress(ServerProcess server) {
         String topic = Clients.topic(server, "rebalancing", 2, Map.of());
         Map<String, Object> config =
                 Map.of("partition.assignment.strategy", "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");

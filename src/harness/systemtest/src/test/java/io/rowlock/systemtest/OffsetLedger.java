@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
-/** Which offsets of which partitions were written, or were received, and how many of them more than once. Safe for many threads. */
+/** Tracks the written or received offsets of each partition, and counts duplicates. Thread-safe. */
 final class OffsetLedger {
     private final Map<String, BitSet> offsets = new TreeMap<>();
     private int distinct;
@@ -41,7 +41,7 @@ final class OffsetLedger {
         return repeated;
     }
 
-    /** What {@code other} has and this has not, in words. */
+    /** Describes the offsets that {@code other} has and this ledger lacks. */
     synchronized List<String> missing(OffsetLedger other) {
         List<String> missing = new ArrayList<>();
         other.copy().forEach((partition, theirs) -> {

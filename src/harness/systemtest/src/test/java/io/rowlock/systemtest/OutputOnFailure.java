@@ -5,7 +5,7 @@ import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** Adds what a test's own brokers wrote to the report of its failure. */
+/** Adds the output of a test's own brokers to its failure report. */
 final class OutputOnFailure implements TestExecutionExceptionHandler {
     private final List<? extends ServerProcess> servers;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A node behind PgBouncer, on a database whose defaults do not suit Rowlock. */
+/** Tests a node behind PgBouncer, on a database whose defaults do not suit Rowlock. */
 class PgBouncerTest {
     private static final int DATABASE_EXIT_CODE = 4;
 

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client for Node.js that speaks the newer versions of the protocol: the script {@code src/test/javascript/platformatic-kafka/clients.js}. */
+/**
+ * Tests a Node.js client that uses the newer protocol versions, with the script
+ * {@code src/test/javascript/platformatic-kafka/clients.js}.
+ */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Proves(

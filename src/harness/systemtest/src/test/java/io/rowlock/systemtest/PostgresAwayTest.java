@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** PostgreSQL is not in the way of a record: while it is away what exists is served, and when it is back all resumes by itself. */
+/**
+ * Tests that PostgreSQL is not on the record path. While it is down, existing partitions are served, and when it is
+ * back everything resumes by itself.
+ */
 class PostgresAwayTest {
     private static final RowlockProcess node = TestServers.node("postgres-away", Map.of());
 

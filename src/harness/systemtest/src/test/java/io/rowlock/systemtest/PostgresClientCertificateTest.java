@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** PostgreSQL accepts only client certificates, and only the default datasource is configured. */
+/** Tests a node whose PostgreSQL accepts only client certificates. Only the default datasource is configured. */
 @LongTier
 class PostgresClientCertificateTest {
 

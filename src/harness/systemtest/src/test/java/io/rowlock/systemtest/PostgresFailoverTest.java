@@ -23,7 +23,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** The primary of a PostgreSQL with a synchronous standby dies: the address of both is all that a node needs to go on. */
+/**
+ * Tests failover from a PostgreSQL primary to its synchronous standby. A node needs only the address of both to
+ * continue.
+ */
 @LongTier
 class PostgresFailoverTest {
 

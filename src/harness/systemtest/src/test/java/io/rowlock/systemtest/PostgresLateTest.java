@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A node that starts before its PostgreSQL waits as long as it was told to, unless it is to stop. */
+/** Tests that a node that starts before its PostgreSQL waits for the configured time, unless it is stopped. */
 class PostgresLateTest {
     private static final int LONGER_THAN_BY_DEFAULT_S = 12;
 

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A primary and a synchronous standby, as an operator has them who wants to lose nothing. With Debian's programs: those that nodes
- * carry cannot copy a server.
+ * A PostgreSQL primary and a synchronous standby, as an operator runs them to avoid data loss. Uses Debian's binaries,
+ * because those that nodes bundle cannot copy a server.
  */
 final class PostgresPair implements AutoCloseable {
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
@@ -54,7 +54,7 @@ final class PostgresPair implements AutoCloseable {
         }
     }
 
-    /** Both run when this returns; trusting whoever comes from this machine. */
+    /** Both servers run when this returns. They trust all local connections. */
     private PostgresPair(Path programs, Path home) throws IOException {
         this.programs = programs;
         this.home = home;
@@ -78,7 +78,7 @@ final class PostgresPair implements AutoCloseable {
                 standby.toString(),
                 "-R");
         start(standby, ports.get(1));
-        // From now on whatever is committed is on both.
+        // From now on every commit is on both servers.
         sql("ALTER SYSTEM SET synchronous_standby_names = '*'");
         sql("SELECT pg_reload_conf()");
     }

@@ -44,8 +44,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What becomes of batches at the edge of what may be produced: what Apache Kafka 4.4 answers, and where Rowlock answers
- * something else, what and why. The answer is the error, then the records at fault and where the log begins if it tells them.
+ * Tests edge cases of produced batches: the response of Apache Kafka 4.4, and Rowlock's response and the reason where
+ * it differs. A response is written as the error, then the invalid records and the log start offset if it has them.
  */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -57,7 +57,7 @@ class ProduceEdgesTest {
     private static final String ACCEPTED = "NONE start=0";
     private static final String INVALID = "INVALID_RECORD start=0";
 
-    /** Of a topic with its settings; {@code rowlock} is what Rowlock answers where that differs. */
+    /** A case for a topic with its settings; {@code rowlock} is Rowlock's response where it differs. */
     record Edge(String name, Map<String, String> topic, int version, ByteBuffer batch, String kafka, String rowlock) {
         @Override
         public String toString() {
@@ -72,7 +72,7 @@ class ProduceEdgesTest {
             return new Edge(name, topic, otherVersion, batch, kafka, rowlock);
         }
 
-        /** For a reason that stands beside it. */
+        /** Sets a different response for Rowlock. The reason is given at the call site. */
         Edge butHere(String other) {
             return new Edge(name, topic, version, batch, kafka, other);
         }
@@ -105,8 +105,7 @@ class ProduceEdgesTest {
                 edge("a length beyond the bytes", lengthened(1), none),
                 edge("a length of -1", three().putInt(LENGTH, -1), corrupt),
                 edge("two batches", twice(three()), none),
-                // Kafka takes no notice of bytes that are too few for another batch. They say that the client is
-                // broken.
+                // Kafka ignores trailing bytes that are too few for another batch. They indicate a broken client.
                 edge("five bytes more", followedBy(three(), 5), ACCEPTED).butHere(none));
     }
 
@@ -136,7 +135,7 @@ class ProduceEdgesTest {
                 changed("a last offset unlike the count", b -> b.putInt(LAST_OFFSET_DELTA, 7), INVALID),
                 changed("a count of -1", b -> b.putInt(COUNT, -1), INVALID),
                 changed("no records", b -> b.putInt(COUNT, 0).putInt(LAST_OFFSET_DELTA, -1), INVALID),
-                // Kafka fails where it meets a codec that does not exist; here it is refused.
+                // Kafka fails on an unknown codec; Rowlock rejects the batch.
                 changed("an unknown codec", b -> b.putShort(ATTRIBUTES, (short) 5), "UNKNOWN_SERVER_ERROR start=0")
                         .butHere(INVALID),
                 changed("control records", b -> b.putShort(ATTRIBUTES, (short) 0x20), INVALID),
@@ -248,7 +247,7 @@ class ProduceEdgesTest {
                         "fewer records than the header says",
                         b -> b.putInt(COUNT, 4).putInt(LAST_OFFSET_DELTA, 3),
                         INVALID),
-                // Kafka fails with it; here it is refused.
+                // Kafka fails on this batch; Rowlock rejects it.
                 changed("what is no gzip", b -> b.putShort(ATTRIBUTES, (short) 1), "UNKNOWN_SERVER_ERROR start=0")
                         .on("compression.type", "lz4")
                         .butHere(INVALID));
@@ -256,7 +255,7 @@ class ProduceEdgesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource({"frames", "headers", "timestamps", "records"})
-    void isAnsweredAsKafkaAnswers(Edge edge, ServerProcess server) {
+    void respondsAsKafkaDoes(Edge edge, ServerProcess server) {
         String topic = topics.computeIfAbsent(edge.topic(), settings -> Clients.topic(server, "edge", 1, settings));
         PartitionProduceResponse answer = one(send(server, edge.version(), -1, inTopic(topic, batch(0, edge.batch()))));
         assertThat(shown(answer)).isEqualTo(Target.current() == Target.KAFKA ? edge.kafka() : edge.rowlock());
@@ -317,7 +316,7 @@ class ProduceEdgesTest {
                 .isEqualTo("INVALID_REQUIRED_ACKS");
     }
 
-    /** Kafka answers once, and has silently dropped the first of the two. */
+    /** Kafka responds once, and has silently dropped the first of the two. */
     @Test
     void aPartitionTwiceInARequestIsAppendedTwice(ServerProcess server) {
         String topic = Clients.topic(server, "twice", 1, Map.of());
@@ -334,7 +333,7 @@ class ProduceEdgesTest {
     }
 
     @Test
-    void withoutAcknowledgementARefusalClosesTheConnection(ServerProcess server) {
+    void withoutAcknowledgementARejectionClosesTheConnection(ServerProcess server) {
         String topic = Clients.topic(server, "silent", 1, Map.of("cleanup.policy", "compact"));
         for (ByteBuffer refused : List.of(
                 three().put(RawBatches.CRC, (byte) 0).put(RawBatches.CRC + 1, (byte) 0),

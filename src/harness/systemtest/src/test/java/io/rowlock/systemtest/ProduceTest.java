@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a stock producer sends is what a stock consumer gets. */
+/** Tests that a stock consumer receives exactly what a stock producer sends. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "producers: idempotent ones, all codecs, every acks")
 class ProduceTest {
@@ -107,7 +107,7 @@ class ProduceTest {
         assertThat(firstRecords(server, partition, 500)).isEqualTo(values(sent));
     }
 
-    /** With acks=0 the end offset may still be on its way when the last send returns, so the count is what is waited for. */
+    /** With acks=0 the end offset may lag behind the last send, so this waits for the record count. */
     private static List<String> firstRecords(ServerProcess server, TopicPartition partition, int count) {
         try (var consumer = Clients.consumer(server, Map.of())) {
             consumer.assign(List.of(partition));
@@ -132,7 +132,7 @@ class ProduceTest {
     }
 
     @Test
-    void aBatchOfExactlyTheLimitIsTakenAndOneByteMoreIsRefused(ServerProcess server) {
+    void aBatchOfExactlyTheLimitIsAcceptedAndOneByteMoreIsRejected(ServerProcess server) {
         String topic = Clients.topic(server, "big", 1, Map.of());
         int largest = DEFAULT_MAX_MESSAGE_BYTES - OVERHEAD_OF_ONE_BIG_RECORD;
         Map<String, Object> config = Map.of("max.request.size", 4_000_000, "buffer.memory", 64_000_000L);
@@ -192,7 +192,7 @@ class ProduceTest {
     }
 
     @Test
-    void aTimestampFarInTheFutureIsRefused(ServerProcess server) {
+    void aTimestampFarInTheFutureIsRejected(ServerProcess server) {
         String topic = Clients.topic(server, "future", 1, Map.of());
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of())) {
             Throwable refusal = Clients.failure(

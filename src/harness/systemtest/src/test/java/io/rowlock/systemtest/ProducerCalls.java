@@ -14,7 +14,10 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.KafkaMetric;
 
-/** One call of every method of the stock producer that is served, and what it answers: each is a method of the same name here. */
+/**
+ * Calls every supported method of the stock producer once and checks its result. Each has a method of the same name
+ * here.
+ */
 final class ProducerCalls implements AutoCloseable {
     private final String topic;
     private final Producer<byte[], byte[]> producer;

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What an expression of Prometheus asks for: enough of its grammar for expressions without strings that look like code. */
+/**
+ * Extracts metrics and labels from a PromQL expression. Supports only expressions without strings that look like code.
+ */
 final class PromQl {
     private static final Pattern SELECTOR =
             Pattern.compile("\\b((?:rowlock|jvm|process|system)_\\w+|up)\\b(?:\\{([^}]*)})?");

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says which client or tool a test runs and what of it works, for {@code docs/reference/compatibility.md}: a line there has a test, and a
- * test that goes takes its line with it.
+ * Declares which client or tool a test runs and which features it verifies, for
+ * {@code docs/reference/compatibility.md}. Each line there has a test, and removing the test removes the line.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
@@ -20,10 +20,10 @@ import java.lang.annotation.Target;
     /** The version that was run; that of a Debian package is what Debian 12 ships. */
     String version();
 
-    /** What was done with it. */
+    /** The features that were tested. */
     String what();
 
-    /** What one test shows of several clients. */
+    /** The container for a test that covers several clients. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
     @interface All {

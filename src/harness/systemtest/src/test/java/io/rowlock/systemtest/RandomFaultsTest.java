@@ -22,14 +22,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * All that goes wrong with three nodes and their PostgreSQL goes wrong in random order, up to three things at a time, under idempotent producers and a group.
- * Each round brings every fault once, and ends with a rolling restart and a look at the whole history. {@code -Drowlock.systemtest.faults=PT8H} makes rounds
- * for eight hours instead of one round, {@code -Drowlock.systemtest.seed=<number>} in that order.
+ * Tests three nodes and their PostgreSQL under all faults in random order, up to 3 at a time, with idempotent producers
+ * and a group. Each round injects every fault once, and ends with a rolling restart and a check of the whole history.
+ * {@code -Drowlock.systemtest.faults=PT8H} runs rounds for 8 hours instead of one round.
+ * {@code -Drowlock.systemtest.seed=<number>} selects the order.
  */
 @LongTier
 class RandomFaultsTest {
     private static final Duration LENGTH = Duration.parse(System.getProperty("rowlock.systemtest.faults", "PT0S"));
-    /** The same in every build, so that what goes wrong comes of the change. */
+    /** The same in every build, so that a failure is due to the code change. */
     private static final long SEED = Long.getLong("rowlock.systemtest.seed", 1);
 
     /** Faults whose names contain that; all by default. */
@@ -42,7 +43,7 @@ class RandomFaultsTest {
     private static final int MEMBERS = 2;
     private static final int AT_ONCE = 3;
     private static final int BETWEEN_MS = 3_000;
-    /** Of a node that gave up waiting for PostgreSQL at its start. */
+    /** The exit code of a node that gave up waiting for PostgreSQL at its start. */
     private static final int WITHOUT_POSTGRES = 4;
 
     @RegisterExtension
@@ -59,7 +60,7 @@ class RandomFaultsTest {
 
     @Test
     @Timeout(value = 2, unit = TimeUnit.DAYS)
-    void nothingThatClientsWereToldIsTakenBack() {
+    void everyAcknowledgementStaysValid() {
         long end = System.nanoTime() + LENGTH.toNanos();
         long seed = SEED;
         do {
@@ -106,7 +107,7 @@ class RandomFaultsTest {
         }
     }
 
-    /** The next ones, as many as do not hit the same. */
+    /** The next faults, as long as their targets do not overlap. */
     private static List<Fault> together(Deque<Fault> left, int count) {
         List<Fault> chosen = new ArrayList<>();
         Set<String> hit = new HashSet<>();
@@ -149,7 +150,7 @@ class RandomFaultsTest {
         work.lookAtCommitted(admin);
     }
 
-    /** What gave up because PostgreSQL was away, maybe only now, is started again, as an init system does. */
+    /** Restarts nodes that exited, perhaps only now, because PostgreSQL was down, as an init system does. */
     private void awaitServing(int id) {
         RowlockProcess node = cluster.node(id);
         try {

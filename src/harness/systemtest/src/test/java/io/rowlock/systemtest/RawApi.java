@@ -9,7 +9,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Requests as they are, in any version, one after the other on one connection; no client adds to them or retries. */
+/** Sends raw requests in any version, one at a time on one connection. No client modifies or retries them. */
 final class RawApi implements AutoCloseable {
     private static final String CLIENT = "raw";
 
@@ -20,7 +20,7 @@ final class RawApi implements AutoCloseable {
         connection = new RawConnection(server);
     }
 
-    /** The answer, or null where the broker closed the connection instead. */
+    /** The response, or null where the broker closed the connection instead. */
     @Nullable
     AbstractResponse tryAsk(AbstractRequest request) {
         RequestHeader header = send(request);
@@ -32,7 +32,7 @@ final class RawApi implements AutoCloseable {
         return Objects.requireNonNull(tryAsk(request), "the connection was closed");
     }
 
-    /** Sends without waiting for an answer. */
+    /** Sends without waiting for a response. */
     RequestHeader send(AbstractRequest request) {
         ApiKeys api = request.apiKey();
         RequestHeader header = new RequestHeader(api, request.version(), CLIENT, correlationId++);

@@ -11,7 +11,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
 
-/** Record batches as bytes, to be changed where no producer would. */
+/** Builds record batches as bytes, so that tests can change them as no producer would. */
 final class RawBatches {
     static final int LENGTH = 8;
     static final int MAGIC = 16;

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A socket that says exactly the bytes it is told to, right or wrong. */
+/** A socket that sends exactly the given bytes, valid or not. */
 final class RawConnection implements AutoCloseable {
     private static final int PATIENCE_MS = (int) Clients.PATIENCE.toMillis();
 
@@ -36,7 +36,7 @@ final class RawConnection implements AutoCloseable {
         }
     }
 
-    /** Writes bytes as they are. A peer that already hung up is what many tests want, and shows when reading. */
+    /** Writes raw bytes. Many tests expect the peer to have closed the connection, which the next read detects. */
     RawConnection send(byte... bytes) {
         try {
             out.write(bytes);
@@ -142,7 +142,7 @@ final class RawConnection implements AutoCloseable {
         data.write(bytes);
     }
 
-    /** Writes what follows the header. */
+    /** Writes the request body. */
     @FunctionalInterface
     interface Body {
         void write(DataOutputStream data) throws IOException;

@@ -41,8 +41,8 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.ResponseHeader;
 
 /**
- * A group's member that speaks the protocol as a client of a certain age: each API in that version, or the nearest that there is. Its protocol is none that a
- * broker could understand, as those of Kafka Connect and others are.
+ * A group member that acts like a client of a given age: it uses each API in that version, or the nearest one. Its
+ * group protocol is opaque to brokers, like those of Kafka Connect and others.
  */
 final class RawGroup implements AutoCloseable {
     static final byte[] METADATA = {1, 2};
@@ -75,7 +75,7 @@ final class RawGroup implements AutoCloseable {
         return Target.current() == Target.KAFKA && api == ApiKeys.DELETE_GROUPS ? 2 : api.latestVersion();
     }
 
-    /** Sends a request, again while the coordinator asks for that, and reads the answer into {@code answer}. */
+    /** Sends a request, retries while the coordinator asks for a retry, and reads the response into {@code answer}. */
     <A extends ApiMessage> A call(ApiKeys api, ApiMessage request, A answer) {
         short version = version(api);
         RequestHeader header = new RequestHeader(api, version, "raw-client", ++correlationId);

@@ -27,7 +27,7 @@ import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Sends single batches, good or damaged, and tells what the broker made of them. */
+/** Sends single batches, valid or damaged, and returns the broker's result. */
 final class RawProducer implements AutoCloseable {
     /** The last version that names topics instead of giving their ids. */
     private static final short PRODUCE_VERSION = 12;
@@ -42,7 +42,7 @@ final class RawProducer implements AutoCloseable {
         connection = new RawConnection(server);
     }
 
-    /** What became of a batch. */
+    /** The result of producing a batch. */
     record Outcome(Errors error, long baseOffset) {}
 
     /** A producer id and epoch as the broker gives them to an idempotent producer. */
@@ -58,7 +58,7 @@ final class RawProducer implements AutoCloseable {
         }
     }
 
-    /** A batch of {@code count} records of nobody in particular. */
+    /** A batch of {@code count} records without a producer id. */
     static ByteBuffer batch(int count) {
         return bytes(MemoryRecords.withRecords(Compression.NONE, simpleRecords(count)));
     }
@@ -74,7 +74,7 @@ final class RawProducer implements AutoCloseable {
         return ByteBuffer.allocate(source.remaining()).put(source).flip();
     }
 
-    /** Asks again where the broker says that it is about to know; Apache Kafka's first block of ids takes it a moment. */
+    /** Retries while the broker is not ready; Apache Kafka needs a moment for its first block of ids. */
     Identity identity() {
         InitProducerIdRequestData data =
                 new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);

@@ -8,7 +8,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Sends single requests and waits for the answer to each, without the clients' own ideas of what comes next. */
+/** Sends single requests and waits for each response, without any client logic. */
 final class RawRequests implements AutoCloseable {
     private final RawConnection connection;
     private final String clientId;
@@ -23,7 +23,7 @@ final class RawRequests implements AutoCloseable {
         this.clientId = clientId;
     }
 
-    /** The answer; a broker that hangs up instead is a failure. */
+    /** Returns the response, and fails if the broker closes the connection instead. */
     <R extends AbstractResponse> R ask(ApiKeys api, AbstractRequest request, Class<R> type) {
         RequestHeader header = new RequestHeader(api, request.version(), clientId, correlationId++);
         ByteBuffer bytes = request.serializeWithHeader(header);

@@ -36,7 +36,10 @@ import org.apache.kafka.common.requests.OffsetCommitResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 
-/** Asks about the first partition of one topic, named by its id, as clients do only for as long as they believe in it. */
+/**
+ * Sends requests for the first partition of one topic by topic id, which clients do only while they believe that the
+ * topic exists.
+ */
 final class RawTopic implements AutoCloseable {
     private static final short PRODUCE_BY_ID = 13;
     private static final short COMMIT_BY_ID = 10;
@@ -110,7 +113,7 @@ final class RawTopic implements AutoCloseable {
                 .next();
     }
 
-    /** As clients do, tries again while the coordinator asks for that: where PostgreSQL is slow. */
+    /** Retries, as clients do, while the coordinator asks for a retry, which happens when PostgreSQL is slow. */
     Errors commit(String group, Uuid topic, long offset) {
         OffsetCommitRequestData data = new OffsetCommitRequestData()
                 .setGroupId(group)

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** What a partition held below its high watermark when it was last read; what was seen once must stay. */
+/** The contents of a partition below its high watermark at the last read. A record that was seen once must remain. */
 final class ReadBack {
 
     /** A record that was seen at the offset that is its place in the list. */
@@ -34,7 +34,7 @@ final class ReadBack {
         this.idempotent = idempotent;
     }
 
-    /** Reads everything there is from the first offset on, and compares it with what was there before. */
+    /** Reads the whole partition from the first offset, and compares it with the previous read. */
     void read(ServerProcess server) {
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("max.poll.records", 5_000))) {
             consumer.assign(List.of(partition));
@@ -78,7 +78,10 @@ final class ReadBack {
         seen.add(found);
     }
 
-    /** Every acknowledged record stands at its offset, and those of idempotent producers stand once and in order. */
+    /**
+     * Asserts that every acknowledged record is at its offset, and that those of idempotent producers appear once and
+     * in order.
+     */
     void assertHolds(List<Map<Integer, Long>> acknowledged) {
         for (int producer = 0; producer < producers; producer++) {
             int of = producer;

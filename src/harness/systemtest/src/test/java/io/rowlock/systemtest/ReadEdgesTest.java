@@ -48,8 +48,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fetch, ListOffsets and OffsetForLeaderEpoch where offsets, times and epochs end: Apache Kafka 4.4 answers the same. The log
- * holds five batches of three records each and begins at offset 4, within the second one.
+ * Tests Fetch, ListOffsets and OffsetForLeaderEpoch at the boundaries of offsets, times and epochs. Apache Kafka 4.4
+ * gives the same responses. The log holds five batches of three records each and begins at offset 4, within the second
+ * one.
  */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -114,7 +115,7 @@ class ReadEdgesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 5, 11, 12})
-    void whatIsOutsideTheLogIsOutOfRange(int version, ServerProcess server) {
+    void offsetsOutsideTheLogAreOutOfRange(int version, ServerProcess server) {
         for (long offset : new long[] {Long.MIN_VALUE, -1, 0, FIRST - 1, END + 1, Long.MAX_VALUE}) {
             PartitionData answer = fetch(server, version, at(offset), 1 << 20);
             assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
@@ -229,7 +230,7 @@ class ReadEdgesTest {
         }
     }
 
-    /** KIP-320. That an older one is fenced takes a leader that moved. */
+    /** KIP-320. Testing that an older epoch is fenced needs a leader change. */
     @Test
     void anEpochThatIsYetToComeIsUnknown(ServerProcess server) {
         int now = batchEpoch(server);

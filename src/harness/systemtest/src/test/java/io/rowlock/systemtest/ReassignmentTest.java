@@ -23,13 +23,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Partitions move between nodes under clients that keep their default retries, whoever dies meanwhile. */
+/** Tests partition reassignment while clients run with default retries and nodes die. */
 @LongTier
 class ReassignmentTest {
     private static final int NODES = 4;
     private static final List<List<Integer>> FROM = List.of(List.of(1, 2), List.of(2, 1), List.of(1, 2), List.of(2, 1));
     private static final List<List<Integer>> TO = List.of(List.of(3, 4), List.of(4, 3), List.of(4, 3), List.of(3, 4));
-    /** So that a copy takes as long as it takes to kill somebody. */
+    /** Enough that copying a partition lasts until a node is killed. */
     private static final int RECORDS_BEFORE = 20_000;
 
     @RegisterExtension
@@ -106,7 +106,7 @@ class ReassignmentTest {
         assertThat(Clients.readAll(cluster, List.of(partition), Map.of())).hasSize(RECORDS_BEFORE);
     }
 
-    /** Of those that run in this test, as each of them says. */
+    /** The nodes, among those running in this test, that report a replica of the partition. */
     private static Set<Integer> nodesThatHave(Admin admin, TopicPartition partition) {
         Set<Integer> found = new HashSet<>();
         Clients.get(admin.describeLogDirs(List.of(1, 4)).allDescriptions())
@@ -129,7 +129,7 @@ class ReassignmentTest {
             reassign("--execute", "--reassignment-json-file", plan.toString(), "--throttle", "50000000");
             Wait.until("the plan is done", () -> {
                 String told = reassign("--verify", "--reassignment-json-file", plan.toString());
-                // A node that has not heard of the plan yet knows of no reassignment.
+                // A node that has not received the plan yet knows of no reassignment.
                 return !told.contains("in progress") && !told.contains("no active reassignment");
             });
             Files.delete(plan);

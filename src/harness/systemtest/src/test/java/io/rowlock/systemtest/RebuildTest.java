@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A single node loses its embedded PostgreSQL. {@link RebuildClusterTest} covers three nodes. */
+/** Tests a single node that loses its embedded PostgreSQL. {@link RebuildClusterTest} covers three nodes. */
 class RebuildTest {
     private static final int RECORDS = 20;
 

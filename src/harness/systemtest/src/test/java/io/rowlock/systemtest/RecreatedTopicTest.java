@@ -34,7 +34,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A topic that is deleted and created again under its name is another topic, whoever still means the first (KIP-516). */
+/**
+ * Tests that a topic that is deleted and re-created with the same name is a different topic, even if clients still
+ * refer to the first (KIP-516).
+ */
 @ExtendWith(SharedBroker.class)
 @Proves(
         client = "kafka-clients",
@@ -67,7 +70,7 @@ class RecreatedTopicTest {
         Clients.done(admin.deleteTopics(List.of(topic)).all());
     }
 
-    /** Creates the topic again, or finds that a producer's question brought it into being; its new id. */
+    /** Re-creates the topic, unless a producer's request has auto-created it, and returns its new id. */
     private Uuid recreate(String topic, Uuid former) {
         Wait.until("the topic is another", () -> {
             try {
@@ -81,7 +84,7 @@ class RecreatedTopicTest {
         return idOf(topic);
     }
 
-    /** Apache Kafka answers before its broker knows the topic. */
+    /** Apache Kafka responds before its broker knows the topic. */
     private boolean isLed(String topic) {
         try {
             Clients.done(admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest()))
@@ -92,7 +95,7 @@ class RecreatedTopicTest {
         }
     }
 
-    /** Apache Kafka's broker hears of it a moment after its controller answered. */
+    /** Apache Kafka's broker learns of the change shortly after its controller has responded. */
     private void awaitUnknown(Uuid id) {
         Wait.until("the topic is unknown", () -> raw.metadata(13, id).errorCode() == Errors.UNKNOWN_TOPIC_ID.code());
     }
@@ -210,10 +213,10 @@ class RecreatedTopicTest {
         }
     }
 
-    /** What is on its way when the topic goes, a producer sends again to the new one: only that, and once. */
+    /** A producer resends to the new topic only the records in flight at the deletion, and only once. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatWasAcknowledgedInTheFirstIsNotInTheSecond(boolean idempotent) throws Exception {
+    void recordsAcknowledgedInTheFirstAreNotInTheSecond(boolean idempotent) throws Exception {
         String topic = Clients.topic(server, "produced", 1, Map.of());
         Uuid first = idOf(topic);
         AtomicBoolean stop = new AtomicBoolean();

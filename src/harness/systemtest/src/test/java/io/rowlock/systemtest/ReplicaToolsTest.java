@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools for partitions and replicas, as an operator types them; what they print is what they print for Apache Kafka. */
+/**
+ * Tests the tools for partitions and replicas, as an operator runs them. Their output is the same as for Apache Kafka.
+ */
 @ExtendWith(SharedBroker.class)
 class ReplicaToolsTest {
     private final ServerProcess server;
@@ -52,7 +54,7 @@ class ReplicaToolsTest {
     }
 
     @Test
-    void theLogDirectoryToolTellsSizes() {
+    void theLogDirectoryToolReportsSizes() {
         String topic = Clients.topic(server, "sized", 2, Map.of());
         try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of())) {
             Clients.done(producer.send(new ProducerRecord<>(topic, 1, null, new byte[1_000])));

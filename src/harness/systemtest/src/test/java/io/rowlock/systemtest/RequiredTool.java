@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The rule for tests that need a program which the build does not bring: where it is missing they are skipped, on CI they fail. */
+/** Checks for a program that the build does not provide. If it is missing, the test is skipped, or fails on CI. */
 public final class RequiredTool {
     private RequiredTool() {}
 

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a node keeps when it is stopped or killed and started again, and that Apache Kafka's own tool can read it. */
+/** Tests that a node retains its data across a stop or a kill, and that Apache Kafka's own tool can read the data. */
 class RestartTest {
-    /** 128 + 15: ended by SIGTERM, in order. */
+    /** 128 + 15: a clean exit after SIGTERM. */
     private static final int STOPPED = 143;
 
     private static final int RECORDS = 20_000;
@@ -90,7 +90,7 @@ class RestartTest {
             send(producer, topic, 0, RECORDS);
             end.run();
             server.start();
-            // The same producer goes on with its sequence numbers, which the node must have kept as well.
+            // The same producer continues with its sequence numbers, which the node must have persisted as well.
             send(producer, topic, RECORDS, RECORDS + 1_000);
         }
 
@@ -181,7 +181,7 @@ class RestartTest {
         }
     }
 
-    /** The tool ends with 0 also when it found something; it says so in words. */
+    /** The tool exits with 0 even if it finds a problem, which it reports only in its output. */
     private static String dump(List<Path> files, String... options) {
         String[] arguments = new String[options.length + 2];
         arguments[0] = "--files";

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * PostgreSQL comes back with the files of a backup, from before leaders and in-sync replicas changed: nothing that was acknowledged
- * is missing or doubled, and all goes on by itself.
+ * Tests restoring PostgreSQL from a backup taken before leaders and ISRs changed. No acknowledged record is lost or
+ * duplicated, and the cluster recovers by itself.
  */
 @LongTier
 class RestoredPostgresTest {
@@ -59,7 +59,7 @@ class RestoredPostgresTest {
         }
 
         private void write() {
-            // All nodes start anew, which takes a busy machine longer than clients wait by default.
+            // All nodes restart, which takes a busy machine longer than clients wait by default.
             Map<String, Object> patient =
                     Map.of("acks", "all", "linger.ms", 2, "delivery.timeout.ms", 600_000, "max.block.ms", 600_000);
             try (Producer<byte[], byte[]> client = Clients.producer(cluster, patient)) {
@@ -126,7 +126,7 @@ class RestoredPostgresTest {
     }
 
     @Test
-    void nothingAcknowledgedIsLostWhenABackupIsPutBack() throws Exception {
+    void nothingAcknowledgedIsLostWhenABackupIsRestored() throws Exception {
         PostgresServer postgres = cluster.processes().postgres();
         Path copy = TestServers.freshHome("restored-copy");
         String topic = Clients.topic(cluster, "restored", REPLICAS, TWO_IN_SYNC);
@@ -146,7 +146,7 @@ class RestoredPostgresTest {
             postgres.stop();
             postgres.putBack(copy);
             postgres.startAgain();
-            // Until a node is connected again and has noticed, the old leaders go on as if nothing had happened.
+            // Until a node is connected again and has noticed, the old leaders continue as if nothing had happened.
             Wait.until("a new history has begun", () -> !history().equals(former));
             requireNoticed();
             writer.awaitProgress();
@@ -161,7 +161,7 @@ class RestoredPostgresTest {
         return cluster.queryText("SELECT history_id FROM rowlock.cluster").get(0);
     }
 
-    /** Some node has said so, and nothing waits for any. */
+    /** Requires that a node has reported the restore, and that nothing waits for any node. */
     private static void requireNoticed() {
         // The new history can be visible in PostgreSQL before a node has logged it.
         Wait.await("a node logs the restore")
@@ -174,9 +174,9 @@ class RestoredPostgresTest {
                 () -> cluster.query("SELECT 1 FROM rowlock.v_recovering").isEmpty());
     }
 
-    /** So that no process knows any more where they went: only their directories tell. */
+    /** After the restart no process knows where the partitions moved; only their directories show it. */
     @Test
-    void partitionsThatMovedSinceAreFoundThoughAllNodesStartAnew() throws Exception {
+    void partitionsThatMovedSinceAreFoundThoughAllNodesRestart() throws Exception {
         PostgresServer postgres = cluster.processes().postgres();
         Path copy = TestServers.freshHome("moved-copy");
         String topic = Clients.topic(cluster, "moved", BEFORE_THE_MOVE, Map.of());
@@ -207,9 +207,9 @@ class RestoredPostgresTest {
         return Clients.get(admin.describeCluster().nodes()).size();
     }
 
-    /** Nobody knows whether it has records that the others lack, but for the operator. */
+    /** Only the operator can know whether the missing node has records that the others lack. */
     @Test
-    void whoIsMissingIsNamedAndCanBeGivenUp() throws Exception {
+    void aMissingNodeIsNamedAndCanBeGivenUp() throws Exception {
         PostgresServer postgres = cluster.processes().postgres();
         Path copy = TestServers.freshHome("missing-copy");
         String topic = Clients.topic(cluster, "orders", List.of(List.of(1, 2, 3)), TWO_IN_SYNC);
@@ -220,7 +220,7 @@ class RestoredPostgresTest {
         postgres.startAgain();
         cluster.node(3).kill();
         cluster.awaitDeposed(3);
-        // What no node has heard of, none can miss afterwards.
+        // The loss of a change can be detected only if a node has received that change.
         try (Admin admin = Clients.admin(cluster)) {
             Wait.until("a node has heard of it", () -> nodesKnown(admin) < Cluster.NODES);
         }
@@ -233,10 +233,10 @@ class RestoredPostgresTest {
                 "the others have said what they have",
                 () -> !cluster.query(missing.formatted(topic)).isEmpty());
 
-        // Its lease came back with the copy: until that is over it may still come back itself.
+        // The restore brought back its lease. Until that expires, the node may still return.
         cluster.awaitDeposed(3);
         cluster.query("SELECT 1 FROM rowlock.go_on_without(3)");
-        // Partitions of other tests may have nobody else.
+        // Partitions of other tests may have no other replica.
         String waiting = "SELECT 1 FROM rowlock.v_recovering WHERE topic = '%s'";
         Wait.until(
                 "it waits for nobody",

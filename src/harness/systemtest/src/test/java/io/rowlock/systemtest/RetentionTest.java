@@ -54,7 +54,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Records that are deleted: by age, by size and on request, on a node that looks for them often and is killed in between. */
+/**
+ * Tests deleting records by age, by size and on request, on a node that checks retention often and is killed in
+ * between.
+ */
 class RetentionTest {
 
     private static final int MIB = 1 << 20;
@@ -176,7 +179,7 @@ class RetentionTest {
     }
 
     @Test
-    void whatIsTooMuchGoesAndTheDiskShrinksAlsoOverAKill() {
+    void sizeRetentionFreesDiskSpaceAlsoAcrossAKill() {
         TopicPartition partition =
                 topic("too-much", Map.of("segment.bytes", "1048576", "retention.bytes", Integer.toString(3 * MIB)));
         produce(partition, 1500);
@@ -203,7 +206,7 @@ class RetentionTest {
     }
 
     @Test
-    void whatIsOldGoesWithTheActiveSegmentAndAConsumerKeepsOn() {
+    void timeRetentionDeletesTheActiveSegmentAndAConsumerContinues() {
         TopicPartition partition = topic("old", Map.of());
         try (Admin admin = Clients.admin(server);
                 Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("auto.offset.reset", "none"))) {
@@ -211,7 +214,7 @@ class RetentionTest {
             consumer.seek(partition, 0);
             produce(partition, 10);
             Clients.pollCount(consumer, 10);
-            // Only while there is nothing to read: where a machine stands still, records would go unread.
+            // Only while there is nothing to read: if the machine stalls, records would go unread.
             keepFor(admin, partition, "1000");
             Wait.until("all are gone", () -> earliest(admin, partition) == 10);
             Wait.until("the disk is empty", () -> bytesOnDisk(partition) == 0);
@@ -267,10 +270,10 @@ class RetentionTest {
                 .contains(partition + "\tlow_watermark: 7");
     }
 
-    /** Apache Kafka notes a new start only from time to time. */
+    /** Apache Kafka persists a new log start offset only periodically. */
     @Test
     @LongTier
-    void whatWasDeletedStaysSoOverAKill() {
+    void deletedRecordsStayDeletedAcrossAKill() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         TopicPartition partition = topic("killed", Map.of());
         produce(partition, 10);

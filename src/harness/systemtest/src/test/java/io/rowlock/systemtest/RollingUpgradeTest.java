@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Three nodes of the release are upgraded one at a time while producers and a group use them. No client operation fails, and the
- * history checker finds no lost, duplicated or reordered record and no commit that went back.
+ * Tests a rolling upgrade. Three nodes of the release are upgraded one at a time while producers and a group use them.
+ * No client operation fails, and the history checker finds no lost, duplicated or reordered record and no commit that
+ * went back.
  */
 @LongTier
 class RollingUpgradeTest {

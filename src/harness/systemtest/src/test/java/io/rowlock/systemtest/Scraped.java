@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code /q/metrics} of some nodes told, by the names under which Prometheus stores it. */
+/** The metrics scraped from {@code /q/metrics} of some nodes, by the names under which Prometheus stores them. */
 final class Scraped {
     private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:]+[a-zA-Z0-9_:]*)(?:\\{(.*)})? (\\S+)");
     private static final Pattern LABEL = Pattern.compile("([a-zA-Z_]\\w*)=\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -18,7 +18,7 @@ final class Scraped {
     private final Map<String, String> types = new LinkedHashMap<>();
     private final Map<String, String> meanings = new LinkedHashMap<>();
 
-    /** Adds what one node told. */
+    /** Adds the metrics of one node. */
     void add(String text) {
         for (String line : text.split("\n")) {
             if (line.startsWith("# HELP ")) {
@@ -59,12 +59,12 @@ final class Scraped {
         return labels.getOrDefault(name, Set.of());
     }
 
-    /** Of a family, also of one that has no value: {@code counter}, {@code gauge}, {@code histogram}. */
+    /** The type of each family, including one that has no value: {@code counter}, {@code gauge}, {@code histogram}. */
     Map<String, String> types() {
         return types;
     }
 
-    /** What a family says of itself. */
+    /** The help text of a metric family. */
     String meaning(String name) {
         return meanings.getOrDefault(name, "");
     }

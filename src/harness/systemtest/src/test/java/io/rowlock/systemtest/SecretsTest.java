@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A node says much when it starts, and when it cannot, but never a password. */
+/** Tests that a node never prints a password, whether its start succeeds or fails. */
 class SecretsTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String WRONG = "n0t-the-one";
@@ -52,11 +52,11 @@ class SecretsTest {
     }
 
     @Test
-    void theRightPasswordIsNotTold() {
+    void theRightPasswordIsNotPrinted() {
         String password = postgres.access().password();
         try (RowlockProcess node = node(postgres.access().url(), login(password))) {
             node.start();
-            // It serves a moment before it says so.
+            // The node serves shortly before it logs that it does.
             Wait.until("it says so", () -> node.standardOutput().contains("serves Kafka clients"));
             node.stop();
             assertThat(node.standardOutput() + node.standardError()).doesNotContain(password);
@@ -64,14 +64,14 @@ class SecretsTest {
     }
 
     @Test
-    void aWrongPasswordIsNotTold() {
+    void aWrongPasswordIsNotPrinted() {
         try (RowlockProcess node = node(postgres.access().url(), login(WRONG))) {
             endsWithout(node);
         }
     }
 
     @Test
-    void aPasswordInTheAddressIsNotTold() {
+    void aPasswordInTheAddressIsNotPrinted() {
         String url = postgres.access().url() + "?user=" + postgres.access().user() + "&password=" + WRONG;
         try (RowlockProcess node = node(url, Map.of())) {
             endsWithout(node);
@@ -79,7 +79,7 @@ class SecretsTest {
     }
 
     @Test
-    void aPasswordInAnAddressThatNobodyCanReadIsNotTold() {
+    void aPasswordInAMalformedAddressIsNotPrinted() {
         try (RowlockProcess node = node("jdbc:postgresql://127.0.0.1:none/rowlock?password=" + WRONG, Map.of())) {
             endsWithout(node);
         }

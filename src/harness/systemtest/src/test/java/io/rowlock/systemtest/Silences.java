@@ -3,12 +3,12 @@ package io.rowlock.systemtest;
 import java.util.HashMap;
 import java.util.Map;
 
-/** For how long something that goes on all the time did not, of several such things. Thread-safe. */
+/** Measures the gaps in several continuous activities. Thread-safe. */
 final class Silences {
     private final Map<String, Long> lastHeard = new HashMap<>();
     private final Map<String, Long> longest = new HashMap<>();
 
-    /** It goes on. */
+    /** Records that the activity made progress. */
     synchronized void heard(String what) {
         long now = System.nanoTime();
         Long before = lastHeard.put(what, now);
@@ -17,12 +17,14 @@ final class Silences {
         }
     }
 
-    /** Forgets the silences until now, but not when each was heard last. */
+    /** Discards the gaps so far, but not the time of each activity's last progress. */
     synchronized void restart() {
         longest.clear();
     }
 
-    /** The longest since the last {@link #restart} of all whose name begins so, in milliseconds. */
+    /**
+     * The longest gap in milliseconds since the last {@link #restart}, among the activities whose name has this prefix.
+     */
     synchronized long longestMillis(String prefix) {
         return longest.entrySet().stream()
                         .filter(silence -> silence.getKey().startsWith(prefix))

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** A file system of its own for a test, so small that it can be filled. Needs the right to mount. */
 final class SmallDisk implements AutoCloseable {
 
-    /** What kinds there are: one in memory, and one whose blocks are allocated when they are written back. */
+    /** The kinds of file system: one in memory, and one that allocates blocks at write-back. */
     enum Kind {
         TMPFS,
         EXT4
@@ -79,7 +79,7 @@ final class SmallDisk implements AutoCloseable {
         return root;
     }
 
-    /** What can still be written, by anybody. */
+    /** The bytes that any user can still write. */
     long freeBytes() {
         return root.toFile().getUsableSpace();
     }
@@ -92,7 +92,7 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Gives back what {@link #fill} took. */
+    /** Frees the space that {@link #fill} took. */
     void empty() throws IOException {
         Files.deleteIfExists(filler);
     }

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A small disk for each node of a {@link Cluster}, which is to be registered after this; none where nobody may mount one. */
+/**
+ * A small disk for each node of a {@link Cluster}, which is to be registered after this; none if mounting is not
+ * permitted.
+ */
 final class SmallDisks implements BeforeAllCallback, AfterAllCallback {
     private static final int MEBIBYTES = 768;
     private static final int RESERVE_MEBIBYTES = 64;
@@ -34,12 +37,12 @@ final class SmallDisks implements BeforeAllCallback, AfterAllCallback {
         return disks.size() == Cluster.NODES;
     }
 
-    /** That of a node, by its id. */
+    /** The disk of a node, by its id. */
     SmallDisk of(int id) {
         return disks.get(id - 1);
     }
 
-    /** What puts a node onto its disk. */
+    /** The settings that put a node's data on its disk. */
     Map<String, String> settings(int id) {
         return areThere()
                 ? Map.of(

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 
-/** One thread of another process that stands still, as in a deadlock, while all others go on. */
+/** Suspends one thread of another process, as in a deadlock, while all other threads continue. */
 final class StandingThread implements AutoCloseable {
     private final VirtualMachine process;
 

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A node that cannot start says why in one sentence, ends with an exit code, and leaves the running one alone. */
+/**
+ * Tests that a node that cannot start gives the reason in one sentence, exits with an error code, and does not affect
+ * the running node.
+ */
 class StartErrorTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final int CONFIGURATION = 2;
@@ -28,7 +31,7 @@ class StartErrorTest {
     private static final int NODE_ID = 5;
     private static final int ADDRESS = 6;
 
-    /** Its lease lasts for as long as it may stand still: else the node that is refused its id would get it. */
+    /** Its lease outlasts any stall. Otherwise the node whose id must be rejected would get the id. */
     private static RowlockProcess running = TestServers.node("first", Map.of("rowlock.lease.ttl", "5m"));
 
     @BeforeAll
@@ -143,7 +146,7 @@ class StartErrorTest {
     }
 
     @Test
-    void aDataDirectoryWhereNobodyMayWrite() {
+    void anUnwritableDataDirectory() {
         assertThat(refusal(DATA_DIRECTORY, Map.of("rowlock.data-dir", "/proc/rowlock")))
                 .contains("/proc/rowlock");
     }
@@ -159,7 +162,7 @@ class StartErrorTest {
     }
 
     @Test
-    void aValueThatIsNoneIsNamedWithItsSetting() {
+    void anInvalidValueIsNamedWithItsSetting() {
         assertThat(refusal(CONFIGURATION, Map.of("rowlock.log.durability", "perhaps")))
                 .contains("rowlock.log.durability")
                 .contains("perhaps");
@@ -168,7 +171,7 @@ class StartErrorTest {
                 .contains("many");
     }
 
-    /** Starts a node that must refuse, and gives the one sentence it wrote to standard error. */
+    /** Starts a node that must fail to start, and returns the one sentence that it wrote to standard error. */
     private static String refusal(int exitCode, Map<String, String> settings) {
         try (RowlockProcess node = TestServers.node("refused", new HashMap<>(settings))) {
             node.launch();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** KIP-345: members with an identity of their own, that restart without disturbing the others. */
+/** Tests static members (KIP-345), which restart without disturbing the others. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "static members (KIP-345)")
 class StaticMemberTest {
@@ -59,10 +59,10 @@ class StaticMemberTest {
         });
     }
 
-    /** The first member of a group is its leader, which alone computes who gets what; either may restart. */
+    /** The first member of a group is its leader, which alone computes the assignment; either may restart. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRestartGivesBackThePartitionsAndNobodyElseNotices(boolean restartTheLeader) {
+    void aRestartedMemberRegainsItsPartitionsWithoutAffectingOthers(boolean restartTheLeader) {
         try (GroupMember leader = join("leader", 60_000)) {
             Wait.until("the leader is there", () -> leader.held().size() == PARTITIONS);
             try (GroupMember follower = join("follower", 60_000)) {
@@ -152,7 +152,7 @@ class StaticMemberTest {
     }
 
     @Test
-    void whoDoesNotComeBackInTimeLosesItsPartitions() {
+    void aMemberThatDoesNotReturnInTimeLosesItsPartitions() {
         try (GroupMember stays = join("stays", 60_000);
                 GroupMember goes = join("goes", 1_000)) {
             awaitHalves(stays, goes);
@@ -162,7 +162,7 @@ class StaticMemberTest {
     }
 
     @Test
-    void whoLeavesOnPurposeIsNotWaitedFor() {
+    void aMemberThatLeavesExplicitlyIsNotWaitedFor() {
         try (GroupMember stays = join("stays", 60_000);
                 GroupMember goes = join("goes", 60_000)) {
             awaitHalves(stays, goes);

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An honest client that produces and consumes all the time on the same connections, and how long that takes it. */
+/** A well-behaved client that produces and consumes continuously on the same connections, and measures the latency. */
 final class SteadyTraffic implements AutoCloseable {
     private final Bystander bystander;
     private final Thread thread = new Thread(this::run, "steady-traffic");
@@ -33,7 +33,7 @@ final class SteadyTraffic implements AutoCloseable {
         }
     }
 
-    /** Fails if the client noticed anything but the time it took; says what that was since the last call. */
+    /** Fails if the client saw any effect other than latency. Returns the latency since the last call. */
     String requireServed() {
         Throwable failed = failure;
         if (failed != null) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What the topology must come to, computed plainly from the records that were sent, one after the other and with nothing but maps. */
+/** The expected results of the topology, computed sequentially with plain maps from the records that were sent. */
 final class StreamsExpectation {
     private static final long WINDOW = StreamsValues.WINDOW.toMillis();
     private static final long GRACE = StreamsValues.GRACE.toMillis();
@@ -38,7 +38,7 @@ final class StreamsExpectation {
         return new StreamsExpectation(records);
     }
 
-    /** By key what the topic's last record must say; no entry for what must be deleted. */
+    /** The expected last value of each key in the topic. Keys that must be deleted have no entry. */
     Map<String, String> table(String topic) {
         return Objects.requireNonNull(results.get(topic), topic);
     }

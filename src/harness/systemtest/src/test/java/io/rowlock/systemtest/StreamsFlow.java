@@ -3,7 +3,7 @@ package io.rowlock.systemtest;
 import io.rowlock.systemtest.process.ServerProcess;
 import org.jspecify.annotations.Nullable;
 
-/** Slices of input, one after the other, while the test does something else. */
+/** Sends slices of input in sequence, in the background. */
 final class StreamsFlow implements AutoCloseable {
     private final StreamsInput input;
     private final ServerProcess server;

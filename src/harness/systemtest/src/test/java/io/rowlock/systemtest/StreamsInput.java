@@ -15,8 +15,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is fed to the Streams application: slices of two seconds each, which lie half a day back, so that no broker takes them for the future. Keeps
- * all that was acknowledged, in the order of sending. Used by one thread at a time.
+ * The input of the Streams application, in slices of 2 s. Timestamps are half a day old, so that no broker sees them as
+ * in the future. Retains all acknowledged records in send order. Used by one thread at a time.
  */
 final class StreamsInput {
     static final int PARTITIONS = 2;
@@ -52,8 +52,9 @@ final class StreamsInput {
     /**
      * Sends slices, and returns when all of them are acknowledged.
      *
-     * @param quietly whether it leaves out what has another result when it is processed again after a failure: customers that change their name,
-     *     numbers that come when their window is closed, and deletions from tables (a store that has forgotten the key already tells nobody of it again)
+     * @param quietly whether to omit input that gives a different result when it is reprocessed after a failure:
+     *     customers that change their name, numbers that come when their window is closed, and deletions from tables (a
+     *     store that has already removed the key does not forward the deletion again)
      */
     void send(ServerProcess server, int count, boolean quietly) {
         List<Sent> records = new ArrayList<>();

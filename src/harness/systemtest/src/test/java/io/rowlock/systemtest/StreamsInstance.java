@@ -45,7 +45,7 @@ final class StreamsInstance extends ClientApplication {
         return task("active=");
     }
 
-    /** Tasks whose state this instance keeps for when another dies. */
+    /** The number of tasks whose state this instance holds in case another instance dies. */
     int standby() {
         return task("standby=");
     }
@@ -79,8 +79,9 @@ final class StreamsInstance extends ClientApplication {
     }
 
     /**
-     * What this start has logged as an error, and what its clients have logged as a warning, but for topics that are not there yet: a consumer subscribes
-     * to the internal topics before its leader has created them. Nor does a commit count that is to be tried again, as while PostgreSQL is slow.
+     * The errors that this start has logged, and the warnings of its clients. Excludes topics that do not exist yet,
+     * because a consumer subscribes to the internal topics before its leader creates them. Also excludes retriable
+     * commit failures, as when PostgreSQL is slow.
      */
     List<String> complaints() {
         return running().errLines().stream()

@@ -17,9 +17,9 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** How far a Streams application has come, and what it made for itself on the broker, as an administrator sees it. */
+/** Reads the progress of a Streams application, and what it created on the broker, as an administrator sees them. */
 final class StreamsProgress {
-    /** Between two questions, so that asking does not take the machine from what is asked about. */
+    /** The poll interval, so that polling does not starve the application. */
     static final Duration PAUSE = Duration.ofMillis(50);
 
     private final Admin admin;
@@ -54,7 +54,7 @@ final class StreamsProgress {
                 .sum();
     }
 
-    /** Of every partition that the application reads, but for changelogs, where it ends. */
+    /** The end offset of every partition that the application reads, except changelogs. */
     private Map<TopicPartition, Long> ends() {
         List<String> topics = new ArrayList<>(StreamsTopics.inputs());
         topics.addAll(
@@ -90,7 +90,7 @@ final class StreamsProgress {
         return topic.endsWith("-changelog");
     }
 
-    /** By internal topic what one of its settings says. */
+    /** The value of one setting for each internal topic. */
     Map<String, String> settings(String name) {
         List<ConfigResource> asked = internalTopics().stream()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))

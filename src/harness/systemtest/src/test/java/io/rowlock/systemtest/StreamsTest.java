@@ -29,15 +29,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Kafka Streams (the version that {@code src/harness/kafka-peer} names, at least once, classic group protocol): word count, windows, joins, and for each a store
- * with a changelog, against a broker that compacts all the time.
+ * Tests Kafka Streams (the version that {@code src/harness/kafka-peer} names, at least once, classic group protocol):
+ * word count, windows, joins, and for each a store with a changelog, against a broker that compacts all the time.
  *
- * <p>Shown: what comes out is what a plain computation over the same input gives. The state comes back from the changelogs after kill -9 and the loss of
- * the local state; where all had been committed, nothing is lost or doubled. Where application or broker are killed amid work, nothing is missing, and what
- * is idempotent is exactly right. An instance with standby replicas takes over from one that dies. After {@code kafka-streams-application-reset} all is
- * computed anew, to the same result.
+ * <p>Shown: the output equals that of a plain computation over the same input. The state comes back from the changelogs
+ * after kill -9 and the loss of the local state; where all had been committed, nothing is lost or duplicated. Where
+ * application or broker are killed amid work, nothing is missing, and what is idempotent is exactly right. An instance
+ * with standby replicas takes over from one that dies. After {@code kafka-streams-application-reset} everything is
+ * recomputed, with the same result.
  *
- * <p>{@code -Drowlock.systemtest.streams-kills=20} kills application and broker in twenty rounds instead of one, every other time with the local state.
+ * <p>{@code -Drowlock.systemtest.streams-kills=20} kills application and broker in twenty rounds instead of one, every
+ * other time with the local state.
  */
 @Proves(
         client = "Kafka Streams",
@@ -63,7 +65,7 @@ class StreamsTest {
     private static final Map<String, String> BROKER =
             Map.of("group.initial.rebalance.delay.ms", "0", "log.cleaner.backoff.ms", "100");
 
-    /** Changelogs in small pieces that may be compacted soon, so that what is restored has been compacted. */
+    /** Changelogs in small segments that may be compacted soon, so that what is restored has been compacted. */
     private static final Map<String, String> INSTANCE = Map.of(
             "num.stream.threads", "2",
             "commit.interval.ms", "300",
@@ -93,7 +95,7 @@ class StreamsTest {
 
     @Test
     @Timeout(3600)
-    void whatComesOutIsWhatAPlainComputationGives() throws InterruptedException {
+    void theOutputMatchesAPlainComputation() throws InterruptedException {
         try (Admin admin = Clients.admin(server);
                 StreamsInstance first = instance("first", "group.instance.id", "first");
                 StreamsInstance second = instance("second", "num.standby.replicas", "1");
@@ -188,7 +190,7 @@ class StreamsTest {
         assertExactlyRight();
     }
 
-    /** Which share of its records a compacted changelog still holds. */
+    /** The share of its records that a compacted changelog still holds. */
     private static double changelogSize(StreamsProgress progress) {
         String changelog = APPLICATION + "-word-counts-changelog";
         long ever = progress.offsets(Set.of(changelog), OffsetSpec.latest()).values().stream()
@@ -234,7 +236,7 @@ class StreamsTest {
         try (StreamsFlow flow = StreamsFlow.of(input, server)) {
             progress.awaitMore();
             one.kill();
-            // Whoever is alone keeps no state for others.
+            // A single instance holds no standby state.
             Wait.await("it has all tasks")
                     .pollInterval(StreamsProgress.PAUSE)
                     .until(() -> other.active() > 0 && other.standby() == 0);
@@ -245,7 +247,10 @@ class StreamsTest {
         other.kill();
     }
 
-    /** The reset takes out the member that was killed just before. Computed anew is what was computed amid kills, with each count right. */
+    /**
+     * The reset removes the member that was just killed. The results computed amid kills are then recomputed, with
+     * exact counts.
+     */
     private void isRightAfterAReset(Admin admin, StreamsInstance instance, StreamsProgress progress) {
         KafkaTool.run(
                         "org.apache.kafka.tools.StreamsResetter",
@@ -285,8 +290,8 @@ class StreamsTest {
     }
 
     /**
-     * Of what was processed twice, counts may be too high, and sessions may be left that became part of a longer one: the state that is restored knows of
-     * the longer one already. All else is as right as ever.
+     * After reprocessing, counts may be too high. Sessions that were merged into a longer one may also remain, because
+     * the restored state already has the longer one. All other results are exact.
      */
     private void assertNothingIsMissing() {
         StreamsExpectation expected = StreamsExpectation.of(input.sent());
@@ -315,7 +320,7 @@ class StreamsTest {
                 .toList();
     }
 
-    /** By key what the last record says. */
+    /** The last value of each key. */
     private static Map<String, String> table(String topic) {
         Map<String, String> table = new HashMap<>();
         for (ConsumerRecord<byte[], byte[]> record : read(topic)) {

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two nodes that were given one id: the second comes while the first stands still, and the first hears of it afterwards. */
+/**
+ * Tests two nodes with the same id. The second starts while the first is paused, and the first finds out afterwards.
+ */
 @LongTier
 class TakenOverNodeTest {
     private static final int NODE_ID_TAKEN = 5;
@@ -56,7 +58,7 @@ class TakenOverNodeTest {
     static void start() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         first.start();
-        // It serves and is alive before its main thread, which is to stand still, has come to the end of the start.
+        // It serves and is alive before its main thread, which the test suspends, has come to the end of the start.
         Wait.until("the start is over", () -> first.standardOutput().contains("serves Kafka clients"));
     }
 
@@ -67,7 +69,9 @@ class TakenOverNodeTest {
         postgres.close();
     }
 
-    /** It ends by itself. Where it cannot, because the thread hangs that would end it, the probe has it ended. */
+    /**
+     * The node exits by itself. If the thread that would end it hangs, the liveness probe fails so that it is killed.
+     */
     @Test
     void aNodeWhoseIdIsAnothersIsNotAliveUntilItEnds() throws Exception {
         NodeHttp http = new NodeHttp(first);

@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Which broker the tests run against. The same tests run against Apache Kafka with {@code -Drowlock.systemtest.target=kafka}: a test that Apache Kafka
- * fails would prove nothing about Rowlock.
+ * The broker that the tests run against. The same tests run against Apache Kafka with
+ * {@code -Drowlock.systemtest.target=kafka}: a test that Apache Kafka fails would prove nothing about Rowlock.
  */
 enum Target {
     ROWLOCK,
     KAFKA;
 
-    /** Records of tests may be years old: they must not go while somebody reads them. */
+    /** Records of tests may be years old: they must not be deleted while a test reads them. */
     private static final Map<String, String> NO_RETENTION =
             Map.of("log.initial.task.delay.ms", "86400000", "log.retention.check.interval.ms", "86400000");
 
@@ -26,8 +26,8 @@ enum Target {
     /**
      * A broker that is not yet started, on fresh data.
      *
-     * @param name of its directory, for who reads its output
-     * @param brokerSettings under Kafka's names; whoever wants old records to go says how often
+     * @param name of its directory, for finding its output
+     * @param brokerSettings under Kafka's names; a test that needs old records deleted sets the check interval
      */
     ServerProcess create(String name, Map<String, String> brokerSettings) {
         Map<String, String> all = new LinkedHashMap<>(NO_RETENTION);

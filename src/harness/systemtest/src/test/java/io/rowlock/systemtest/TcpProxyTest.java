@@ -15,10 +15,10 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** The proxy between nodes behaves as the network and the other node's machine do. */
+/** Tests that the proxy between nodes behaves like the network and the other node's machine. */
 class TcpProxyTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-    /** Long enough for what arrives to have arrived; a proxy that lets too much through is found most of the time. */
+    /** Long enough for any data to arrive. A proxy that lets too much through is detected most of the time. */
     private static final int SILENCE_MS = 200;
 
     private final int target = FreePorts.take();
@@ -38,7 +38,7 @@ class TcpProxyTest {
         }
     }
 
-    /** A connection whose other end has been accepted, behind those that only asked whether somebody listens. */
+    /** A connection whose other end has been accepted, after those that only probed for a listener. */
     private record Connection(Socket near, Socket far) implements AutoCloseable {
         static Connection through(TcpProxy proxy, ServerSocket server) throws IOException {
             Wait.until("somebody listens", () -> !isRefused(proxy));
@@ -61,7 +61,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void refusesWhileNobodyListensThere() throws IOException {
+    void refusesConnectionsWhileTheTargetDoesNotListen() throws IOException {
         try (TcpProxy proxy = new TcpProxy(() -> target, port -> link)) {
             assertThat(isRefused(proxy)).isTrue();
             try (ServerSocket server = listen();
@@ -69,7 +69,7 @@ class TcpProxyTest {
                 server.close();
                 connection.far().close();
                 assertThat(connection.near().getInputStream().read()).isEqualTo(-1);
-                // Who heard of the end is refused at once.
+                // A client that saw the close is refused immediately.
                 assertThat(isRefused(proxy)).isTrue();
             }
             try (ServerSocket again = listen();
@@ -80,7 +80,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void whatWasSentOverACutLinkArrivesOnceItIsHealed() throws IOException {
+    void dataSentOverACutLinkArrivesOnceItIsHealed() throws IOException {
         try (TcpProxy proxy = new TcpProxy(() -> target, port -> link);
                 ServerSocket server = listen();
                 Connection connection = Connection.through(proxy, server)) {

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What happened when, printed as it happens. Thread-safe. */
+/** A log of timed events, printed as they happen. Thread-safe. */
 final class Timeline {
     private final long start = System.nanoTime();
     private final List<String> lines = new ArrayList<>();
 
-    /** It happens now. The time of day is that of the nodes' logs. */
+    /** Adds an event at the current time. The time of day matches the nodes' logs. */
     synchronized void add(String what) {
         double seconds = Duration.ofNanos(System.nanoTime() - start).toMillis() / 1_000.0;
         String line = String.format(

@@ -25,7 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS listeners of real nodes, with keys from Quarkus' TLS registry. */
+/** Tests the TLS listeners of real nodes, with keys from Quarkus' TLS registry. */
 @LongTier
 class TlsTest {
     private final TestCertificate authority = TestCertificate.authority("CN=authority");

@@ -10,7 +10,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A producer that writes to all partitions of a topic, evenly and without end, and remembers what was acknowledged. */
+/**
+ * A producer that writes to all partitions of a topic, evenly and continuously, and records the acknowledged offsets.
+ */
 final class Traffic implements AutoCloseable {
     private final OffsetLedger acknowledged = new OffsetLedger();
     private final Producer<byte[], byte[]> producer;
@@ -54,12 +56,12 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    /** What the broker has answered for; complete once this is closed. */
+    /** The acknowledged offsets; complete once this is closed. */
     OffsetLedger acknowledged() {
         return acknowledged;
     }
 
-    /** Ends, and returns when all is acknowledged; fails if anything was refused. */
+    /** Ends, and returns when all is acknowledged; fails if anything was rejected. */
     @Override
     public void close() {
         ended = true;

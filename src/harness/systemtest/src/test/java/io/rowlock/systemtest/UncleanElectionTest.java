@@ -15,7 +15,10 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Where a topic allows it, a partition goes on without its last in-sync replica, and so does an idempotent producer. */
+/**
+ * Tests unclean leader election. If a topic allows it, a partition continues without its last ISR member, and so does
+ * an idempotent producer.
+ */
 @LongTier
 class UncleanElectionTest {
     private static final int RECORDS = 20;
@@ -44,14 +47,14 @@ class UncleanElectionTest {
     }
 
     @Test
-    void aProducerGoesOnThoughTheLeaderLacksWhatItWasTold() {
+    void aProducerContinuesThoughTheLeaderLacksAcknowledgedRecords() {
         String topic = Clients.topic(
                 cluster, "unclean", List.of(List.of(1, 2)), Map.of("unclean.leader.election.enable", "true"));
         TopicPartition only = new TopicPartition(topic, 0);
         try (Admin admin = Clients.admin(cluster);
                 Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of())) {
             send(producer, only);
-            // Who stood still for a while was taken out, and would lack them.
+            // A replica that stalled for a while was removed from the ISR, and would lack the records.
             Wait.until("both have them", () -> cluster.query(IN_SYNC).equals(List.of(2)));
             cluster.node(2).kill();
             cluster.awaitDeposed(2);

@@ -1,4 +1,4 @@
-/** Stock clients and public tools against a real node process, and the faults that a user can cause. */
+/** Tests that run stock clients and public tools against a real node process, and the faults that a user can cause. */
 @NullMarked
 package io.rowlock.systemtest;
 

@@ -1,6 +1,6 @@
 package io.rowlock.testkit;
 
-/** What can befall a simulated disk. */
+/** The kinds of event on a simulated disk. */
 public enum DiskEvent {
     /** A write failed after some of its bytes. */
     FAILED_WRITE,
@@ -8,9 +8,9 @@ public enum DiskEvent {
     FAILED_SYNC,
     /** A read failed. */
     FAILED_READ,
-    /** A read gave one bit wrong. */
+    /** A read returned one wrong bit. */
     FLIPPED_READ,
-    /** A bit of what is stored was turned over. */
+    /** A stored bit was flipped. */
     FLIPPED_BIT,
     /** Opening, creating, listing, renaming, deleting, truncating or syncing a directory failed. */
     FAILED_NAME,
@@ -20,9 +20,9 @@ public enum DiskEvent {
     STALL,
     /** The process died. */
     PROCESS_CRASH,
-    /** Power went. */
+    /** Power was lost. */
     POWER_LOSS,
-    /** Death came in the middle of an operation. */
+    /** A crash happened in the middle of an operation. */
     CRASH_IN_OPERATION,
     /** A power loss or a failed sync lost all or some of what was written to a file and not synced. */
     LOST_BYTES,

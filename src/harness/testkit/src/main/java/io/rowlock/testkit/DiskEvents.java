@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How often what happened. Not thread-safe. */
+/** Counts the events of a simulated disk. Not thread-safe. */
 public final class DiskEvents {
 
     private final Map<DiskEvent, Long> counts = new EnumMap<>(DiskEvent.class);
@@ -29,7 +29,7 @@ public final class DiskEvents {
         return copy;
     }
 
-    /** One line of what happened at least once. */
+    /** Lists the events that happened at least once, on one line. */
     @Override
     public String toString() {
         return counts.entrySet().stream()

@@ -1,14 +1,14 @@
 package io.rowlock.testkit;
 
 /**
- * How often a simulated disk fails, in cases of 1000. Begin with {@link #NONE} and name what shall happen.
+ * The fault rates of a simulated disk, per 1,000 operations. Start with {@link #NONE} and add the faults that you need.
  *
  * @param failedWrites writes that fail after some of their bytes
  * @param failedSyncs syncs that fail, and lose some of what they should have made durable
  * @param failedReads reads that fail
  * @param flippedReads reads that give one bit wrong, once: the medium has it right
- * @param failedNames failures of everything else: opening, creating, listing, renaming, deleting, truncating, and syncing a
- *     directory
+ * @param failedNames failures of everything else: opening, creating, listing, renaming, deleting, truncating, and
+ *     syncing a directory
  * @param stalls operations that take simulated time; see {@link SimDisk#stallUpTo}
  */
 public record DiskFaults(

@@ -21,9 +21,9 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * A package and all below it, with one defect: sources of the module whose tests run are changed, compiled in memory, and loaded
- * with all else of the package beside the real ones. So tests show that they would find the defect, and the code knows nothing
- * of that. Thread-safe, as class loaders are.
+ * A class loader for a package and its subpackages with one injected defect. It changes sources of the module under
+ * test, compiles them in memory, and loads them with the rest of the package alongside the real classes. Tests can thus
+ * show that they would find the defect, without hooks in the code. Thread-safe, as class loaders are.
  */
 public final class Mutant extends ClassLoader {
 
@@ -34,17 +34,17 @@ public final class Mutant extends ClassLoader {
     }
 
     /**
-     * Something else in the place of a piece of source.
+     * A replacement of a piece of source.
      *
      * @param className below the mutant's package, {@code cluster.Elections} for example
-     * @param from must stand there exactly once
+     * @param from must occur exactly once
      */
     public record Change(String className, String from, String to) {}
 
     private final String prefix;
     private final Map<String, byte[]> compiled = new HashMap<>();
 
-    /** @param packageName what is loaded anew: with the changed classes everything that is to know them */
+    /** @param packageName the package to reload: the changed classes and all classes that must see them */
     public Mutant(String packageName, Change... changes) throws IOException {
         super(Mutant.class.getClassLoader());
         this.prefix = packageName + ".";
@@ -96,7 +96,7 @@ public final class Mutant extends ClassLoader {
         }
     }
 
-    /** Keeps what the compiler makes. */
+    /** Stores the compiler's output in memory. */
     private final class InMemory extends ForwardingJavaFileManager<StandardJavaFileManager> {
         private InMemory(StandardJavaFileManager files) {
             super(files);

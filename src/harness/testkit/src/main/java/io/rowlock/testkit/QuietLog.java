@@ -4,7 +4,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Nothing is logged until this is closed: of thousands of histories in which all goes wrong every step would be told. */
+/** Suppresses logging until it is closed. Otherwise thousands of histories full of faults would log every step. */
 public final class QuietLog implements AutoCloseable {
 
     /** Without this reference the logging system would forget the level. */

@@ -2,7 +2,7 @@ package io.rowlock.testkit;
 
 import java.util.Arrays;
 
-/** Bytes that grow as they are written; what lies between two writes is zero. */
+/** A byte array that grows as it is written. Gaps between writes are zero. */
 final class SimBytes {
 
     private byte[] data = new byte[0];

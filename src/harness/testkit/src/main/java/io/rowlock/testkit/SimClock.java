@@ -4,7 +4,7 @@ import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Time that stands still until the test moves it. Thread-safe. */
+/** A clock that advances only when the test moves it. Thread-safe. */
 public final class SimClock implements Clock {
 
     /** Somewhere in 2026: a plausible present for timestamps. */

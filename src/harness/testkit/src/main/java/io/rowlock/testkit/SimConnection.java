@@ -16,10 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Both ends of one simulated connection, and what is under way between them. */
+/** Both ends of one simulated connection, and the frames in flight between them. */
 final class SimConnection implements PeerConnection {
     private static final int WAITING_MAX = 64;
-    /** Stands in the stream where it ends. */
+    /** Marks the end of the stream. */
     private static final byte[] END = new byte[0];
 
     private final SimNetwork network;
@@ -67,7 +67,7 @@ final class SimConnection implements PeerConnection {
         return asking == process || serving == process;
     }
 
-    /** A machine went down that has one of the ends. Returns whether nobody is left who knows of this connection. */
+    /** Handles the loss of the machine at one end. Returns whether no end of this connection is left. */
     boolean loseEnd(String machine) {
         if (!from.equals(machine) && !to.equals(machine)) {
             return false;
@@ -194,7 +194,7 @@ final class SimConnection implements PeerConnection {
         }
     }
 
-    /** Both ends hear, as soon as the network lets them, that there is no connection any more. */
+    /** Notifies both ends, as soon as the network allows, that the connection is closed. */
     void reset() {
         network.forget(this);
         network.send(to, from, () -> asking.enter(() -> askingGone("was reset")));

@@ -17,11 +17,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that behaves as badly as a real one may: what was not synced is lost or torn when power goes, any sector of
- * it apart from the others; operations fail, take long, or give a bit wrong; stored bits turn over; and there is an
- * end to its room. One seed decides. Programs see only what they wrote, as through a page cache, until {@link #losePower()}.
+ * An in-memory disk with the faults of a real one. A power loss drops or tears unsynced data, independently for each
+ * sector. Operations fail, stall or return a wrong bit, stored bits flip, and capacity is limited. One seed determines
+ * all faults. Programs see only what they wrote, as through a page cache, until {@link #losePower()}.
  *
- * <p>Thread-safe; but only with one thread does the same seed mean the same history.
+ * <p>Thread-safe, but the same seed gives the same history only with one thread.
  */
 public final class SimDisk implements Disk {
 
@@ -56,7 +56,7 @@ public final class SimDisk implements Disk {
         this.tree = tree;
     }
 
-    /** Another disk with everything that programs see on this one, synced; what happens to one is nothing to the other. */
+    /** Returns an independent disk with everything that programs see on this one, synced. */
     public synchronized SimDisk copy(long seed) {
         SimDisk copy = new SimDisk(seed, tree.copy());
         copy.powerLosses = powerLosses;
@@ -73,7 +73,7 @@ public final class SimDisk implements Disk {
         faults = newFaults;
     }
 
-    /** How badly power losses, and failed syncs, go from now on. */
+    /** Sets the damage that power losses and failed syncs cause from now on. */
     public synchronized void setPowerLoss(PowerLoss how) {
         powerLoss = how;
     }
@@ -83,12 +83,12 @@ public final class SimDisk implements Disk {
         namesNeedRoom = true;
     }
 
-    /** How much all files may hold together. */
+    /** Sets the limit on the total size of all files. */
     public synchronized void setCapacity(long bytes) {
         capacityBytes = bytes;
     }
 
-    /** How much all files hold together. */
+    /** The total size of all files. */
     public synchronized long usedBytes() {
         return tree.usedBytes();
     }
@@ -110,7 +110,7 @@ public final class SimDisk implements Disk {
         restart();
     }
 
-    /** The machine dies and starts again: of everything that was not synced chance decides how much is left. */
+    /** Crashes and restarts the machine. A random part of the unsynced data survives. */
     public synchronized void losePower() {
         events.happened(DiskEvent.POWER_LOSS);
         powerLosses++;
@@ -138,7 +138,7 @@ public final class SimDisk implements Disk {
         return operations;
     }
 
-    /** What has happened so far. */
+    /** The events so far. */
     public synchronized DiskEvents events() {
         return events.copy();
     }
@@ -153,13 +153,13 @@ public final class SimDisk implements Disk {
         return bytesRead.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Turns one bit over, as a medium does by itself. It stays so. */
+    /** Flips one bit permanently, as media corruption does. */
     public synchronized void flipBit(Path file, int position, int bit) throws IOException {
         events.happened(DiskEvent.FLIPPED_BIT);
         tree.file(file).flipBit(position, bit);
     }
 
-    /** Turns over one bit of those that the file stores; returns the position of its byte, or -1 if the file is empty. */
+    /** Flips one of the file's stored bits; returns the position of its byte, or -1 if the file is empty. */
     public synchronized int flipAnyBit(Path file) throws IOException {
         int size = tree.file(file).content().size();
         if (size == 0) {
@@ -301,7 +301,7 @@ public final class SimDisk implements Disk {
         return locks.contains(file.toAbsolutePath().normalize());
     }
 
-    /** Counts an operation of this incarnation, and dies in it if that is its fate; or lets it take long. */
+    /** Counts an operation of this incarnation. Crashes in it if a crash is scheduled, or may stall it. */
     void operate() {
         if (down) {
             throw new SimulatedCrashException();
@@ -327,7 +327,7 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /** Draws nothing where nothing is to happen, so that one kind of fault does not change what others do. */
+    /** Draws no random number if the rate is 0, so that one kind of fault does not affect the others. */
     private boolean chance(int perMille, DiskEvent event) {
         boolean happens = perMille > 0 && random.chance(perMille);
         if (happens) {
@@ -365,7 +365,7 @@ public final class SimDisk implements Disk {
 
     void write(SimNode.File file, int position, byte[] bytes) throws IOException {
         if (!down && operationsUntilCrash == 1) {
-            // It dies in this one, which then leaves a part of itself.
+            // The crash happens in this operation, which takes partial effect.
             file.write(position, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
         }
         operate();

@@ -10,15 +10,15 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 
-/** Encoded messages as a network carries them. */
+/** Converts encoded messages to the frames that a network carries. */
 public final class SimFrames {
     private static final int LENGTH_BYTES = 4;
 
     private SimFrames() {}
 
     /**
-     * Everything in {@code frame}, records included, but the four bytes at the front that are left for its length. Releases the
-     * writer; the records stay who owns them.
+     * Everything in {@code frame}, records included, but the four bytes at the front that are left for its length.
+     * Releases the writer; the ownership of the records does not change.
      */
     public static byte[] payload(MessageWriter frame) {
         try {

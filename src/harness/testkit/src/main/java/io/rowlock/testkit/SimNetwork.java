@@ -16,12 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * A network between the machines of a simulation. What it carries are whole frames, encoded, so that the code of the messages
- * runs; each takes a while that chance decides, and those of one direction of a connection arrive in their order. As with
- * TCP, what is sent into a cut link arrives when the link is healed, unless somebody has given up by then.
+ * A network between the machines of a simulation. It carries whole encoded frames, so that the message code runs. Each
+ * frame has a random delay, and the frames in one direction of a connection arrive in order. As with TCP, data sent
+ * into a cut link arrives when the link is healed, unless one end has given up by then.
  *
- * <p>A machine refuses where no process listens, and is silent while it is off, which is not the same: {@link
- * PeerUnreachableException#refused()}: a connection request is repeated then. A paused process neither refuses nor answers. Not thread-safe.
+ * <p>A machine refuses a connection if no process listens. A machine that is off is silent instead, and the connection
+ * request is repeated; {@link PeerUnreachableException#refused()} distinguishes the two cases. A paused process neither
+ * refuses nor responds. Not thread-safe.
  */
 public final class SimNetwork {
     private static final int PORTS = 1 << 16;
@@ -40,7 +41,7 @@ public final class SimNetwork {
     private final Map<String, Listener> listeners = new HashMap<>();
     /** In the order in which they were opened, so that one seed always breaks them in the same order. */
     private final List<SimConnection> connections = new ArrayList<>();
-    /** Sends again what was sent into links that are cut, in order. */
+    /** The actions that resend frames sent into cut links, in order. */
     private final Map<Link, List<Runnable>> stuck = new HashMap<>();
 
     private long framesCarried;
@@ -52,7 +53,7 @@ public final class SimNetwork {
         this.delayMicrosMax = Math.max(1, (int) (delayMax.toNanos() / 1000));
     }
 
-    /** Has {@code process} on {@code machine} listen on a port, instead of whoever did before. */
+    /** Has {@code process} on {@code machine} listen on a port, replacing any previous listener. */
     public void listen(String machine, int port, SimProcess process, SimServer server) {
         if (port <= 0 || port >= PORTS) {
             throw new IllegalArgumentException("port " + port);
@@ -81,7 +82,7 @@ public final class SimNetwork {
         };
     }
 
-    /** Sends a connection request, and again while the machine is off, until whoever asked has given up. */
+    /** Sends a connection request, and again while the machine is off, until the client has given up. */
     private void ask(String from, String to, Runnable request, BooleanSupplier over, Duration pause) {
         send(
                 from,
@@ -94,7 +95,7 @@ public final class SimNetwork {
                 }));
     }
 
-    /** A connection request has arrived: the machine's kernel answers it, also for a paused process. */
+    /** A connection request has arrived: the machine's kernel responds to it, also for a paused process. */
     private void syn(
             String from,
             SimProcess asking,
@@ -120,7 +121,7 @@ public final class SimNetwork {
                 from,
                 () -> asking.enter(() -> {
                     if (!connected.complete(connection)) {
-                        // Whoever asked has given up by now.
+                        // The client has already given up.
                         connection.close();
                     }
                 }));
@@ -131,7 +132,7 @@ public final class SimNetwork {
         cut.add(new Link(from, to));
     }
 
-    /** Lets everything through again, first of all what is still underway. */
+    /** Lets all traffic pass again, starting with the frames still in flight. */
     public void heal(String from, String to) {
         Link link = new Link(from, to);
         if (cut.remove(link)) {
@@ -159,7 +160,7 @@ public final class SimNetwork {
         return cut.size();
     }
 
-    /** The machine goes down without a word: whoever waits for it waits on. */
+    /** Powers the machine off silently. Peers that wait for it keep waiting. */
     public void powerOff(String machine) {
         off.add(machine);
         connections.removeIf(each -> each.loseEnd(machine));
@@ -172,7 +173,7 @@ public final class SimNetwork {
         List.copyOf(connections).stream().filter(each -> each.lacksEnd(machine)).forEach(SimConnection::reset);
     }
 
-    /** A process has died, after {@link SimProcess#kill}: its kernel tells whoever is connected. */
+    /** A process has died, after {@link SimProcess#kill}: its kernel notifies all connected peers. */
     public void processDied(SimProcess process) {
         listeners.values().removeIf(each -> each.process() == process);
         List.copyOf(connections).stream()
@@ -180,7 +181,10 @@ public final class SimNetwork {
                 .forEach(SimConnection::reset);
     }
 
-    /** Breaks a connection between two machines, if there is one, with whatever is unanswered on it. Returns whether there was. */
+    /**
+     * Breaks a connection between two machines, if there is one, along with its pending requests. Returns whether there
+     * was.
+     */
     public boolean breakOne(String one, String other) {
         List<SimConnection> between =
                 connections.stream().filter(each -> each.joins(one, other)).toList();

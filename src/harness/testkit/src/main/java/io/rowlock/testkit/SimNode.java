@@ -8,13 +8,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a simulated directory holds: what programs see, and what would be left after a power loss. */
+/**
+ * An entry of a simulated directory. It holds both the state that programs see and the state that would survive a power
+ * loss.
+ */
 abstract sealed class SimNode {
 
-    /** Makes what programs see what the medium has, as chance decides about everything that was not synced. */
+    /** Resets the visible state to that of the medium. A random part of the unsynced changes survives. */
     abstract void losePower(SimRandom random, DiskEvents events, PowerLoss how);
 
-    /** What programs see of it, on a medium of its own that has all of that. */
+    /** Returns a copy of the visible state, fully synced to its own medium. */
     abstract SimNode copy();
 
     /** A directory. Its changes reach the medium one by one, in order or in any order. */
@@ -59,7 +62,7 @@ abstract sealed class SimNode {
             pending.clear();
         }
 
-        /** As with files: what could not be written will not be tried again, although programs go on to see it. */
+        /** As with files, changes that could not be written are not retried, although programs still see them. */
         void failSync(SimRandom random) {
             pending.removeIf(change -> {
                 if (random.nextInt(2) == 0) {
@@ -140,7 +143,7 @@ abstract sealed class SimNode {
             pending.sync(durable);
         }
 
-        /** Turns a bit over in what programs see, and on the medium if it is there. */
+        /** Flips a bit in what programs see, and on the medium if it is there. */
         void flipBit(int position, int bit) {
             content.flipBit(position, bit);
             if (position < durable.size()) {
@@ -148,7 +151,7 @@ abstract sealed class SimNode {
             }
         }
 
-        /** As Linux does: what could not be written counts as clean from then on, although the medium lacks it. */
+        /** As on Linux, data that could not be written counts as clean from then on, although the medium lacks it. */
         void failSync(SimRandom random, DiskEvents events, PowerLoss how) {
             pending.lose(durable, content.size(), random, events, how.tornAnywhere());
         }

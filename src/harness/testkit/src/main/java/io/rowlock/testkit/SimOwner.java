@@ -3,7 +3,7 @@ package io.rowlock.testkit;
 import io.rowlock.ports.OwnerExecutor;
 import java.util.ArrayDeque;
 
-/** An owner whose tasks run in the test's thread when the test says so. Exceptions of tasks reach the test. */
+/** An owner executor whose tasks run in the test's thread on demand. Exceptions of tasks reach the test. */
 public final class SimOwner implements OwnerExecutor {
 
     private final ArrayDeque<Runnable> queue = new ArrayDeque<>();

@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 
 /**
- * One process of a simulation: what it schedules, and what others bring to it, runs in the test's thread as time moves, but not
- * while it is paused (SIGSTOP), and never once it is dead (kill -9). As with a stopped process, whatever came due meanwhile
- * runs at once when it goes on, while time has passed. Not thread-safe.
+ * One process of a simulation. Its scheduled and submitted tasks run in the test's thread as time advances. They do not
+ * run while it is paused (SIGSTOP) or once it is dead (kill -9). As with a stopped process, time passes during a pause,
+ * and overdue tasks run immediately when it resumes. Not thread-safe.
  */
 public final class SimProcess implements Scheduler, Executor {
     private static final long MILLION = 1_000_000;
@@ -83,7 +83,7 @@ public final class SimProcess implements Scheduler, Executor {
         world.schedule(Duration.ZERO, () -> enter(task));
     }
 
-    /** Runs {@code task} now, or when the process goes on; not at all if it is dead. */
+    /** Runs {@code task} now, or when the process resumes; not at all if it is dead. */
     public void enter(Runnable task) {
         if (paused && !dead) {
             held.add(task);
@@ -97,7 +97,7 @@ public final class SimProcess implements Scheduler, Executor {
         paused = true;
     }
 
-    /** Lets it go on. What was held up runs first, in the order in which it came. */
+    /** Resumes the process. Delayed tasks run first, in arrival order. */
     public void resume() {
         paused = false;
         while (!held.isEmpty() && !paused && !dead) {

@@ -3,7 +3,7 @@ package io.rowlock.testkit;
 import io.rowlock.ports.RandomSource;
 import java.util.SplittableRandom;
 
-/** Chance that one seed decides. Not thread-safe: a simulation has one thread. */
+/** A seeded random source. Not thread-safe: a simulation has one thread. */
 public final class SimRandom implements RandomSource {
 
     private final SplittableRandom random;
@@ -26,12 +26,12 @@ public final class SimRandom implements RandomSource {
         return random.nextInt(bound);
     }
 
-    /** Whether something happens that happens in {@code perMille} of 1000 cases. */
+    /** Returns true in {@code perMille} of 1000 cases. */
     public boolean chance(int perMille) {
         return random.nextInt(1000) < perMille;
     }
 
-    /** A source of its own for one part of a simulation, so that what one part draws does not change what another gets. */
+    /** Returns a separate source for one part of a simulation, so that its draws do not affect other parts. */
     public SimRandom split() {
         return new SimRandom(random.split());
     }

@@ -6,7 +6,7 @@ public interface SimServer {
     /** A connection has come. */
     Session connected(Peer peer);
 
-    /** What becomes of one connection's requests. */
+    /** Handles the requests of one connection. */
     interface Session {
 
         /** A whole request has arrived, without its length field. */
@@ -16,10 +16,10 @@ public interface SimServer {
         void closed();
     }
 
-    /** The way back. */
+    /** The channel back to the client. */
     interface Peer {
 
-        /** Sends a whole answer, without its length field; does nothing once the connection is gone. */
+        /** Sends a whole response, without its length field; does nothing once the connection is gone. */
         void send(byte[] frame);
 
         /** Closes the connection, because its client cannot be understood. */

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The directories of a simulated disk: finds what stands at a path and changes names. The disk's monitor guards it. */
+/** The directories of a simulated disk: resolves paths and changes names. The disk's monitor guards it. */
 final class SimTree {
 
     private static final Path ROOT = Path.of("/");

@@ -2,7 +2,7 @@ package io.rowlock.testkit;
 
 import java.io.Serial;
 
-/** The simulated machine died in the middle of an operation; nothing of it works until it is restarted. */
+/** Thrown when the simulated machine crashes during an operation. Nothing on it works until it is restarted. */
 public final class SimulatedCrashException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Holds up syncs of chosen files, as a disk does that is busy or dying, until a test lets them go. Thread-safe. */
+/** Blocks syncs of chosen files until a test releases them, as a busy or failing disk does. Thread-safe. */
 public final class SyncGate {
 
     /** A test that forgot to let go fails instead of hanging. */
@@ -34,7 +34,7 @@ public final class SyncGate {
             return waiting.get();
         }
 
-        /** Lets them go on, and later ones pass. */
+        /** Releases the blocked syncs and lets later ones pass. */
         @Override
         public void close() {
             holds.remove(this);

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to one file, and cuts of it, that no sync covers yet. The medium takes them sector by sector, in any order and at any
- * time: each sector ends up as it was after some of its writes, perhaps torn within the next one.
+ * The writes and truncations of one file that no sync covers yet. The medium takes them sector by sector, in any order
+ * and at any time: each sector ends up as it was after some of its writes, perhaps torn within the next one.
  */
 final class UnsyncedWrites {
 
@@ -26,7 +26,7 @@ final class UnsyncedWrites {
 
     private final List<Change> changes = new ArrayList<>();
 
-    /** A write of {@code bytes} at {@code position}, or a cut to {@code position} where there are none. */
+    /** A write of {@code bytes} at {@code position}, or a truncation to {@code position} where there are none. */
     private static final class Change {
         private final int position;
         private final byte @Nullable [] bytes;
@@ -61,16 +61,16 @@ final class UnsyncedWrites {
         changes.add(new Change(size, null));
     }
 
-    /** All of it reaches the medium. */
+    /** Persists all changes to the medium. */
     void sync(SimBytes medium) {
         changes.forEach(change -> change.apply(medium));
         changes.clear();
     }
 
     /**
-     * What chance chooses of it reaches the medium, the rest never will.
+     * Persists a random part of the changes and drops the rest.
      *
-     * @param anywhere whether as few bytes may be missing before the end of a sector as chance likes
+     * @param anywhere whether any number of bytes, however small, may be missing before the end of a sector
      */
     void lose(SimBytes medium, int fullSize, SimRandom random, DiskEvents events, boolean anywhere) {
         if (changes.isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.Set;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/** The enum of all APIs that still have versions. */
+/** Generates the enum of all APIs that still have versions. */
 final class ApiKeyEnum {
     private static final ClassName LISTENER = Names.API_KEY.nestedClass("Listener");
     private static final TypeName LISTENERS = ParameterizedTypeName.get(ClassName.get(Set.class), LISTENER);
@@ -65,8 +65,8 @@ final class ApiKeyEnum {
     }
 
     /**
-     * Of one switch, and not of a method reference in each constant: those would load all messages' classes with the enum, which takes
-     * a process that has just begun a tenth of a second.
+     * Uses one switch instead of a method reference in each constant. Those would load all message classes with the
+     * enum, which costs a new process 0.1 s.
      */
     private MethodSpec read(String name, String which, List<MessageSchema> messages) {
         CodeBlock.Builder body =

@@ -8,7 +8,7 @@ import com.palantir.javapoet.TypeSpec;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
 
-/** The methods of the enum of APIs. */
+/** Generates the methods of the enum of APIs. */
 final class ApiKeyMethods {
     private ApiKeyMethods() {}
 

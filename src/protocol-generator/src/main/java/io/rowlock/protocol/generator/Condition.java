@@ -1,11 +1,14 @@
 package io.rowlock.protocol.generator;
 
-/** Whether the version at hand is in a range, as Java text: {@code true} and {@code false} where it is known. */
+/**
+ * A Java condition that tests whether the current version is in a range. It is {@code true} or {@code false} if the
+ * result is known.
+ */
 record Condition(String java) {
     private static final Condition ALWAYS = new Condition("true");
     private static final Condition NEVER = new Condition("false");
 
-    /** The question for {@code wanted}, asked where the version is known to be in {@code context}. */
+    /** Returns the condition for {@code wanted}, given that the version is in {@code context}. */
     static Condition of(Versions wanted, Versions context) {
         Versions both = wanted.and(context);
         if (both.isEmpty()) {

@@ -4,7 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import java.util.ArrayList;
 
-/** What fields hold before they are set, and how to ask whether they still do. */
+/** Generates the default values of fields, and the conditions that test for them. */
 final class Defaults {
     private Defaults() {}
 
@@ -24,7 +24,7 @@ final class Defaults {
         return primitive((FieldType.Primitive) type, text == null ? "" : text);
     }
 
-    /** No text stands for zero, false or empty. */
+    /** A missing text means zero, false or empty. */
     private static CodeBlock primitive(FieldType.Primitive type, String text) {
         return switch (type) {
             case BOOL -> CodeBlock.of("$L", !text.isEmpty() && truth(text));

@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The enum of error codes, from Kafka's own. */
+/** Generates the enum of error codes, from Kafka's own. */
 final class ErrorCodeEnum {
     private ErrorCodeEnum() {}
 

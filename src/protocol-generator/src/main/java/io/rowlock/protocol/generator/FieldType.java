@@ -33,7 +33,7 @@ sealed interface FieldType {
             this.fixedSize = fixedSize;
         }
 
-        /** What follows {@code read} and {@code write} in the names of the methods that read and write it. */
+        /** The suffix after {@code read} and {@code write} in the names of the methods for this type. */
         String stem() {
             return stem;
         }

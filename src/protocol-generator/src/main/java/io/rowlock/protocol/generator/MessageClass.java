@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.lang.model.element.Modifier;
 
-/** The class of a message with its structs nested in it. */
+/** Generates the class of a message with its structs nested in it. */
 final class MessageClass {
     private static final TypeName TAGGED_FIELDS =
             ParameterizedTypeName.get(ClassName.get(List.class), Names.RAW_TAGGED_FIELD);

@@ -1,6 +1,6 @@
 package io.rowlock.protocol.generator;
 
-/** The least bytes that values take on the wire: what the count of an array is held against. */
+/** Computes the minimum wire size of values, against which array counts are validated. */
 final class MinimumSize {
     private final MessageSchema message;
 
@@ -8,7 +8,7 @@ final class MinimumSize {
         this.message = message;
     }
 
-    /** The least that an element of {@code array} takes in any version of the field, at least 1. */
+    /** The minimum size of an element of {@code array} in any version of the field, at least 1. */
     int ofElement(FieldSchema field, FieldType.Array array) {
         int least = Integer.MAX_VALUE;
         for (int v = field.versions().lowest(); v <= field.versions().highest(); v++) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import javax.lang.model.element.Modifier;
 
-/** {@code equals}, {@code hashCode} and {@code toString} of a struct. */
+/** Generates {@code equals}, {@code hashCode} and {@code toString} of a struct. */
 final class ObjectMethods {
     private final StructSchema struct;
     private final ClassName self;
@@ -84,7 +84,7 @@ final class ObjectMethods {
         return CodeBlock.of("$T.hashCode(this.$L)", hasher, field.name());
     }
 
-    /** Of bytes only the length is shown: they may be a password's. */
+    /** Shows only the length of byte fields, because they may hold a password. */
     private MethodSpec toStringMethod() {
         CodeBlock.Builder code = CodeBlock.builder();
         code.add("return $S", self.simpleName() + "(");

@@ -6,7 +6,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
 
-/** The body of the constructor that reads a struct from {@code in} as {@code version}. */
+/** Generates the body of the constructor that reads a struct from {@code in} as {@code version}. */
 final class ReadCode {
     private final MessageSchema message;
     private final ClassName messageClass;

@@ -3,7 +3,7 @@ package io.rowlock.protocol.generator;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What must hold for a schema beyond the form of its JSON, so that generated code may rely on it. */
+/** Validates a schema beyond its JSON structure, so that generated code can rely on it. */
 final class SchemaChecks {
     private SchemaChecks() {}
 

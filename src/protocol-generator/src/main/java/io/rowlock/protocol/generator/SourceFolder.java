@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The folder that generated source goes to. Files that would not change are left alone, so that a build sees no news. */
+/**
+ * The folder that generated source goes to. Files that would not change are left alone, so that the build sees no
+ * change.
+ */
 final class SourceFolder {
     private final Path root;
 

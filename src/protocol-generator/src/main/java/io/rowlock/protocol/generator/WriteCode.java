@@ -6,9 +6,9 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
 
-/** The body of the method that writes a struct to {@code out} as {@code version}. */
+/** Generates the body of the method that writes a struct to {@code out} as {@code version}. */
 final class WriteCode {
-    /** How the names of fields end that tell of an error. */
+    /** The name suffix of fields that report an error. */
     private static final String ERROR_CODE = "rrorCode";
 
     private final MessageSchema message;

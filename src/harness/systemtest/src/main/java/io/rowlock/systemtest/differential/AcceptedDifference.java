@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A difference to Apache Kafka on the wire that is meant. The differential test fails on every other one, and on one that stands here and no longer
- * occurs. The order counts where a difference fits two of them: the first is its reason.
+ * An intended difference from Apache Kafka on the wire. The differential test fails on any other difference, and on a
+ * listed one that no longer occurs. If a difference matches two entries, the first gives its reason.
  */
 public enum AcceptedDifference {
     SERVED_APIS(
@@ -126,34 +126,34 @@ public enum AcceptedDifference {
         this.condition = condition;
     }
 
-    /** What is different, in a few words. */
+    /** A short description of the difference. */
     public String title() {
         return title;
     }
 
-    /** Why it is meant, in one line. */
+    /** The reason for the difference, in one line. */
     public String reason() {
         return reason;
     }
 
-    /** The one that explains a difference, if any does. */
+    /** Returns the entry that explains a difference, if any. */
     public static Optional<AcceptedDifference> explaining(Difference difference) {
         return Arrays.stream(values())
                 .filter(accepted -> accepted.condition.test(difference))
                 .findFirst();
     }
 
-    /** Whether nothing more is to be said of the answers once this difference is among theirs. */
+    /** Whether this difference also covers all other differences between the two responses. */
     public boolean coversWholeAnswer() {
         return this == KAFKA_FAILS || this == UNKNOWN_RESOURCES || leavesLogsDifferent();
     }
 
-    /** Whether one has appended what the other refused, so that later answers differ, too. */
+    /** Whether one broker appended what the other rejected, so that later responses differ too. */
     public boolean leavesLogsDifferent() {
         return this == BEGINS_IN_THE_MIDDLE;
     }
 
-    /** Whether it is a message, not nothing. */
+    /** Whether the value is a message, and not missing. */
     private static boolean isText(String value) {
         return !value.isEmpty() && !value.equals("null") && !isAbsent(value);
     }

@@ -1,7 +1,7 @@
 package io.rowlock.systemtest.differential;
 
 /**
- * A field in which two answers to the same request are not the same.
+ * A field in which two responses to the same request differ.
  *
  * @param api of the request, as {@code ApiKeys} names it in words ({@code CreateTopics})
  * @param path of the field in the answer without indexes: {@code topics[].partitions[].error_code}
@@ -10,7 +10,7 @@ package io.rowlock.systemtest.differential;
  * @param rowlock likewise
  */
 public record Difference(String api, int version, String path, String element, String kafka, String rowlock) {
-    /** What stands for a list element or field that one answer does not have. */
+    /** The placeholder for a list element or field that one response lacks. */
     public static final String ABSENT = "absent";
 
     @Override

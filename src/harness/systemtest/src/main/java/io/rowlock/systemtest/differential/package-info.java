@@ -1,4 +1,4 @@
-/** What is known of the differences between Rowlock and Apache Kafka on the wire; the test of the same name proves it. */
+/** The known differences between Rowlock and Apache Kafka on the wire, which the differential test verifies. */
 @NullMarked
 package io.rowlock.systemtest.differential;
 

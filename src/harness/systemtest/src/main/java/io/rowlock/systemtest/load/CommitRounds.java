@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Groups without members that commit in rounds: in each, every group sends one commit on a connection of its own, and the next round begins when all are
- * answered. Used by one thread.
+ * Groups without members that commit in rounds: in each, every group sends one commit on a connection of its own, and
+ * the next round begins when all responses have arrived. Used by one thread.
  */
 public final class CommitRounds implements AutoCloseable {
     private static final int OFFSET_COMMIT = 8;
-    /** What clients are told while a coordinator loads its groups, or PostgreSQL is slow; they ask again. */
+    /** The retriable error that clients receive while a coordinator loads its groups or PostgreSQL is slow. */
     private static final int COORDINATOR_LOAD_IN_PROGRESS = 14;
 
     private static final int PATIENCE_MS = 60_000;
@@ -54,7 +54,7 @@ public final class CommitRounds implements AutoCloseable {
         return rounds;
     }
 
-    /** One commit of each group, of an offset one higher than in the last round; fails if any is refused. */
+    /** One commit of each group, of an offset one higher than in the last round; fails if any is rejected. */
     public void next() {
         rounds++;
         try {
@@ -97,7 +97,7 @@ public final class CommitRounds implements AutoCloseable {
         });
     }
 
-    /** The error code of the one partition, which stands last. */
+    /** The error code of the one partition, which is the last field. */
     private static int answer(DataInputStream in) throws IOException {
         byte[] answer = in.readNBytes(in.readInt());
         return ByteBuffer.wrap(answer).getShort(answer.length - 2);

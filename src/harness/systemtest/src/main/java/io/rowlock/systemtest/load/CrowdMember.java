@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of a consumer group as a state machine: what it is answered goes in, what it asks next comes out. It speaks JoinGroup 5, SyncGroup 3 and
- * Heartbeat 3, and asks one thing at a time. As leader it gives each member one partition.
+ * A consumer group member as a state machine that takes a response and returns the next request. It uses JoinGroup 5,
+ * SyncGroup 3 and Heartbeat 3, with one request in flight. As leader it assigns each member one partition.
  */
 final class CrowdMember {
     private static final int JOIN_GROUP = 11;
@@ -48,12 +48,12 @@ final class CrowdMember {
         this.topic = topic;
     }
 
-    /** Whether it has its assignment, and nothing told it otherwise. */
+    /** Whether the member has an assignment that no response has invalidated. */
     boolean isStable() {
         return step == Step.STABLE || step == Step.BEATING;
     }
 
-    /** What it asks when it is time for a heartbeat; null while it waits for an answer. */
+    /** Returns the request to send when a heartbeat is due, or null while a response is pending. */
     @Nullable
     ByteBuffer tick() {
         return switch (step) {
@@ -63,7 +63,7 @@ final class CrowdMember {
         };
     }
 
-    /** Takes an answer from behind its header, and gives what follows at once, if anything does. */
+    /** Handles a response body, and returns the request to send immediately, if any. */
     @Nullable
     ByteBuffer answered(ByteBuffer answer) {
         answer.getInt(); // throttle time
@@ -105,7 +105,7 @@ final class CrowdMember {
         return null;
     }
 
-    /** Joins again: at once where the group wants that, with the next tick where the coordinator is not ready. */
+    /** Rejoins: immediately if the group requires it, or at the next tick if the coordinator is not ready. */
     private @Nullable ByteBuffer refused(int error) {
         switch (error) {
             case UNKNOWN_MEMBER_ID -> {
@@ -164,7 +164,7 @@ final class CrowdMember {
         });
     }
 
-    /** Says that it leaves; whatever else is under way does not matter any more. */
+    /** Returns the request to leave the group. Any request in flight no longer matters. */
     ByteBuffer leave() {
         return Wire.request(LEAVE_GROUP, 2, out -> {
             Wire.string(out, group);

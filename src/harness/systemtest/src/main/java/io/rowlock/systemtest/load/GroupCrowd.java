@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many consumer groups on one broker that join, share and then only beat their hearts: each member on a connection of its own, as with real
- * consumers, but all on one thread. What the members count can be read from any thread.
+ * Many consumer groups on one broker that join, sync and then only send heartbeats. Each member has its own connection,
+ * as real consumers do, but all run on one thread. Any thread may read the counters.
  */
 public final class GroupCrowd implements AutoCloseable {
     private static final int FIRST_BUFFER = 1_024;
@@ -58,7 +58,8 @@ public final class GroupCrowd implements AutoCloseable {
     }
 
     /**
-     * Connects all members and, when all are connected, lets them join at once; {@link #awaitStable} tells when they have.
+     * Connects all members and, when all are connected, lets them join at once; {@link #awaitStable} waits until they
+     * have joined.
      *
      * @param port of the broker, on 127.0.0.1, which coordinates every group
      * @param topic that all subscribe to; has at least {@code members} partitions
@@ -105,12 +106,12 @@ public final class GroupCrowd implements AutoCloseable {
         return stable.get();
     }
 
-    /** Heartbeats that the broker answered without asking for anything. */
+    /** The number of heartbeats whose response required no action. */
     public long heartbeats() {
         return heartbeats.get();
     }
 
-    /** Waits until every member has its assignment; fails as soon as one was refused or cut off. */
+    /** Waits until every member has its assignment; fails as soon as one was rejected or disconnected. */
     public void awaitStable(Duration limit) {
         Wait.await("all members are stable")
                 .atMost(limit)
@@ -118,7 +119,7 @@ public final class GroupCrowd implements AutoCloseable {
                 .until(stable::get, count -> count >= connections.size());
     }
 
-    /** Throws what went wrong with a member so far, if anything did. */
+    /** Throws the failure of a member, if there was one. */
     public void check() {
         Throwable found = failure.get();
         if (found != null) {
@@ -194,7 +195,7 @@ public final class GroupCrowd implements AutoCloseable {
         }
     }
 
-    /** All leave their groups and hang up. */
+    /** Makes all members leave their groups and disconnect. */
     @Override
     public void close() {
         closing = true;

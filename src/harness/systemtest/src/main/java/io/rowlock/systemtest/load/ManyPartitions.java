@@ -24,7 +24,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Many partitions with the same few records in each, by stock clients: made, written and read. For one thread. */
+/**
+ * Creates, writes and reads many partitions with stock clients. Each partition gets the same few records. Used by one
+ * thread.
+ */
 public final class ManyPartitions {
 
     /** Partitions of one topic, and of one request to create them. */

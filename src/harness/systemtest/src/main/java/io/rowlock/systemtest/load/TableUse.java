@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a table takes and how it was changed.
+ * The size and update counts of a table.
  *
  * @param totalBytes with its indexes
  * @param updates since the database was created

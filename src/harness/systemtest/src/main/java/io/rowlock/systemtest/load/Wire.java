@@ -7,13 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The few shapes of the Kafka protocol that are needed here, in versions before the flexible ones. */
+/** Encodes and decodes the few Kafka protocol types that the load generators need, in non-flexible versions. */
 final class Wire {
     private static final String CLIENT_ID = "load";
 
     private Wire() {}
 
-    /** Writes what follows the header. */
+    /** Writes the request body. */
     @FunctionalInterface
     interface Body {
         void write(DataOutputStream out) throws IOException;

@@ -1,4 +1,7 @@
-/** Load: many members and many commits by few threads on plain sockets, where stock clients would take too much of the machine. */
+/**
+ * Load generators that run many members and commits on few threads and plain sockets, where stock clients would use too
+ * many resources.
+ */
 @NullMarked
 package io.rowlock.systemtest.load;
 

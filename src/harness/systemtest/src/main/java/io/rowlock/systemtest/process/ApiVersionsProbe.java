@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** Asks a port the smallest question of the Kafka protocol: ApiVersions version 0. */
+/** Probes a port with the smallest Kafka request, ApiVersions version 0. */
 final class ApiVersionsProbe {
     private static final int TIMEOUT_MS = 2_000;
     private static final short API_VERSIONS = 18;
@@ -15,7 +15,7 @@ final class ApiVersionsProbe {
 
     private ApiVersionsProbe() {}
 
-    /** Whether a broker answers without error; a refused or silent connection is simply not yet a broker. */
+    /** Whether a broker responds without an error. A refused or silent connection means that it does not serve yet. */
     static boolean isServed(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);

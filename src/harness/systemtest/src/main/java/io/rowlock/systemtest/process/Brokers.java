@@ -1,6 +1,6 @@
 package io.rowlock.systemtest.process;
 
-/** What clients can connect to: one broker, or several of a cluster. */
+/** A broker or a cluster that clients can connect to. */
 public interface Brokers {
 
     /** A {@code bootstrap.servers} value. */

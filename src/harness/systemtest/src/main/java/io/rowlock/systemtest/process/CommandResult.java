@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a command ended.
+ * The exit code and output of a command.
  *
- * @param command what was run
+ * @param command the command line
  * @param exitCode of the process
  * @param out all of its standard output
  * @param err all of its standard error
@@ -51,7 +51,7 @@ public record CommandResult(List<String> command, int exitCode, String out, Stri
         try (OutputStream stdin = process.getOutputStream()) {
             stdin.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException ended) {
-            // Before it had read all: its exit code and its output say why.
+            // The process ended before it read all input. Its exit code and output give the reason.
         }
         try {
             if (process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {

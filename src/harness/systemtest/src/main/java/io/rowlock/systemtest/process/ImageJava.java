@@ -8,12 +8,12 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A Java of this machine that can stand for that of the image, which has an ahead-of-time cache. */
+/** Finds a local Java that can substitute for the image's Java, which has an ahead-of-time cache. */
 public final class ImageJava {
     private static final int VERSION_MIN = 25;
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
-    /** What to say where {@link #home} finds none. */
+    /** The message for when {@link #home} finds none. */
     public static final String MISSING = "no Java " + VERSION_MIN + " below " + INSTALLED;
 
     private ImageJava() {}

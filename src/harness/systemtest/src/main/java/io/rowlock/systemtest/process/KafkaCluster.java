@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Apache Kafka as several KRaft nodes, each broker and controller: beside which clusters of Rowlock are measured. */
+/**
+ * An Apache Kafka cluster of KRaft nodes, each both broker and controller. It is the baseline for measuring Rowlock
+ * clusters.
+ */
 public final class KafkaCluster implements Brokers, AutoCloseable {
     private final List<KafkaProcess> nodes;
 

@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Apache Kafka as one KRaft node that is broker and controller: the judge of the tests and the peer of the benchmarks. */
+/**
+ * Apache Kafka as one KRaft node that is broker and controller: the reference for the tests and the baseline for the
+ * benchmarks.
+ */
 public final class KafkaProcess extends ServerProcess {
     private final List<String> jvmOptions;
     private final Map<String, String> settings;

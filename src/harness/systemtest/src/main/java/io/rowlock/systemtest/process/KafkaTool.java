@@ -28,7 +28,7 @@ public final class KafkaTool {
         return CommandResult.of(command(mainClass, List.of(arguments)), input);
     }
 
-    /** The command line of a tool, for who needs the running process. */
+    /** The command line of a tool, for callers that need the running process. */
     public static List<String> command(String mainClass, List<String> arguments) {
         return command(TestServers.kafkaOptions(), ProjectLayout.kafkaClassPath(), mainClass, arguments);
     }
@@ -73,7 +73,10 @@ public final class KafkaTool {
         }
     }
 
-    /** Looks for the name and the descriptor of a main method among the constants, since a class whose libraries are not there cannot be loaded. */
+    /**
+     * Searches for the name and the descriptor of a main method among the constants, since a class whose libraries are
+     * not there cannot be loaded.
+     */
     private static boolean hasMain(JarFile jar, JarEntry entry) throws IOException {
         try (InputStream in = jar.getInputStream(entry)) {
             String constants = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -5,42 +5,44 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/** The way from one process to another, of the connections that the first one opens. Thread-safe. */
+/**
+ * A controllable network path from one process to another, for the connections that the first one opens. Thread-safe.
+ */
 public final class Link {
-    /** What passes over a link. */
+    /** The direction of traffic on a link. */
     public enum Way {
-        /** From who opened the connection. */
+        /** From the side that opened the connection. */
         REQUESTS,
-        /** To who opened the connection. */
+        /** To the side that opened the connection. */
         ANSWERS
     }
 
     private final Set<Way> cut = EnumSet.noneOf(Way.class);
     private volatile Duration delay = Duration.ZERO;
 
-    /** Nothing passes any more, and nobody is told: what is sent waits, as in a network that swallows packets. */
+    /** Silently blocks all traffic. Sent data waits, as in a network that drops packets. */
     public synchronized void cut() {
         cut.addAll(EnumSet.allOf(Way.class));
     }
 
-    /** As {@link #cut()}, but what goes the other way still arrives. No new connection is opened. */
+    /** As {@link #cut()}, but traffic in the other direction still arrives. No new connection is opened. */
     public synchronized void cut(Way way) {
         cut.add(way);
     }
 
-    /** Each way takes so much longer. */
+    /** Adds this delay in each direction. */
     public void delay(Duration longer) {
         delay = longer;
     }
 
-    /** All passes again, without delay. */
+    /** Lets all traffic pass again, without delay. */
     public synchronized void heal() {
         cut.clear();
         delay = Duration.ZERO;
         notifyAll();
     }
 
-    /** Returns when a chunk may go on. */
+    /** Returns when a chunk may pass. */
     void pass(Way way) {
         awaitWhole(EnumSet.of(way));
         LockSupport.parkNanos(delay.toNanos());

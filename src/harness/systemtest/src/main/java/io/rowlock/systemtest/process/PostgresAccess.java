@@ -5,7 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
 
-/** Where a PostgreSQL is, and who may enter it. */
+/** The address and credentials of a PostgreSQL server. */
 public record PostgresAccess(String url, String user, String password) {
 
     /** A connection of its own, which the caller closes. */

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL of its own, as an operator runs one for a cluster: not inside a node, and with a life of its own. The same
- * programs as the nodes carry.
+ * A standalone PostgreSQL server with its own life cycle, as an operator runs one for a cluster. It uses the binaries
+ * that nodes bundle.
  */
 public final class PostgresServer implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
@@ -25,7 +25,7 @@ public final class PostgresServer implements AutoCloseable {
         this.server = server;
     }
 
-    /** One that runs, with its data below {@code home}. */
+    /** Starts a server with its data below {@code home}. */
     public static PostgresServer start(Path home) {
         PostgresTemplate.copyInto(home);
         return new PostgresServer(home, running(home));
@@ -47,12 +47,12 @@ public final class PostgresServer implements AutoCloseable {
         return URI.create(server.jdbcUrl().substring("jdbc:".length())).getPort();
     }
 
-    /** Straight to it, past every proxy. */
+    /** Direct access that bypasses all proxies. */
     public PostgresAccess access() {
         return new PostgresAccess(server.jdbcUrl(), server.username(), server.password());
     }
 
-    /** Ends it in order. */
+    /** Shuts the server down cleanly. */
     public void stop() {
         server.close();
     }
@@ -67,7 +67,10 @@ public final class PostgresServer implements AutoCloseable {
         ServerProcess.copyTree(home, copy);
     }
 
-    /** Between {@link #stop} and {@link #startAgain}: has the files of that copy again, and nothing that came after it. */
+    /**
+     * Restores the files of that copy and discards all later changes. Call between {@link #stop} and
+     * {@link #startAgain}.
+     */
     public void putBack(Path copy) {
         ServerProcess.deleteTree(home);
         ServerProcess.copyTree(copy, home);
@@ -75,12 +78,12 @@ public final class PostgresServer implements AutoCloseable {
 
     /** SIGKILL to all its processes; it starts again by itself. */
     public void crash() {
-        // Paused first: each of them ends by itself as soon as it misses another one, and cannot be killed any more.
+        // Pause them first: each process exits as soon as it detects the death of another, and then cannot be killed.
         pause();
         Signals.send("KILL", processes());
     }
 
-    /** SIGSTOP: it neither answers nor breaks its connections. */
+    /** Sends SIGSTOP: the server neither responds nor closes its connections. */
     public void pause() {
         // The postmaster first, so that it starts nothing in between.
         Signals.send("STOP", List.of(postmaster().pid()));
@@ -105,7 +108,7 @@ public final class PostgresServer implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** The postmaster last: as long as it stands still, no other one that has ended goes away. */
+    /** The postmaster comes last: while it is paused, it reaps no child that has exited. */
     private List<Long> processes() {
         ProcessHandle postmaster = postmaster();
         List<Long> all = new ArrayList<>();

@@ -18,7 +18,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     private final PostgresServer postgres;
     private final List<RowlockProcess> nodes = new ArrayList<>();
     private final List<TcpProxy> proxies = new ArrayList<>();
-    /** By the id of the node from which it leads, and that to which it does; 0 is PostgreSQL. */
+    /** Keyed by source and target node id; 0 is PostgreSQL. */
     private final Map<List<Integer>, Link> links = new LinkedHashMap<>();
 
     private RowlockCluster(Path home) {
@@ -27,8 +27,8 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     }
 
     /**
-     * Nodes that connect to each other and to PostgreSQL as they do in production: where a node was killed, the others are
-     * refused. PostgreSQL runs when this returns, no node does yet.
+     * Nodes that connect to each other and to PostgreSQL as they do in production: where a node was killed, connections
+     * from the others are refused. PostgreSQL runs when this returns, no node does yet.
      *
      * @param home for the data and output of all
      * @param settings of each node by its id, as on its command line
@@ -43,7 +43,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     }
 
     /**
-     * As {@link #direct}, but what nodes say to each other and to PostgreSQL goes over links that can be cut, delayed and
+     * As {@link #direct}, but traffic between nodes and to PostgreSQL goes over links that can be cut, delayed and
      * healed.
      */
     public static RowlockCluster linked(
@@ -75,7 +75,10 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
         nodes.add(RowlockProcess.in(home.resolve("node-" + id), jvmOptions, settings));
     }
 
-    /** Whose connection to the node {@code to} comes from that port. One that is over before this is known harms nobody. */
+    /**
+     * Finds the node whose connection to node {@code to} comes from that port. A connection that closes before it is
+     * identified is harmless.
+     */
     private int whoConnects(int port, int to) {
         int proxy = Integer.parseInt(node(to).setting("rowlock.listeners.peer.advertised-port"));
         for (int id = 1; id <= nodes.size(); id++) {
@@ -86,14 +89,17 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
         return -1;
     }
 
-    /** The way from one node to another: of the connections that {@code from} opens. Without effect where none is {@link #linked}. */
+    /**
+     * The link from one node to another: of the connections that {@code from} opens. Without effect where none is
+     * {@link #linked}.
+     */
     public Link link(int from, int to) {
         synchronized (links) {
             return links.computeIfAbsent(List.of(from, to), ends -> new Link());
         }
     }
 
-    /** The way from a node to PostgreSQL. */
+    /** The link from a node to PostgreSQL. */
     public Link postgresLink(int from) {
         return link(from, 0);
     }
@@ -108,7 +114,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
         }
     }
 
-    /** All links are whole again. */
+    /** Heals all links. */
     public void heal() {
         synchronized (links) {
             links.values().forEach(Link::heal);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A Rowlock node, started from the packaged application exactly as the README tells a user to. */
+/** A Rowlock node, started from the packaged application exactly as the README describes. */
 public final class RowlockProcess extends ServerProcess {
     private static final System.Logger LOG = System.getLogger(RowlockProcess.class.getName());
 
@@ -33,7 +33,8 @@ public final class RowlockProcess extends ServerProcess {
     /**
      * A node on free ports with its data in {@code home/data}.
      *
-     * @param settings what stands on the command line as {@code -Dname=value}; wins over the ports and the data directory chosen here
+     * @param settings passed on the command line as {@code -Dname=value}; wins over the ports and the data directory
+     *     chosen here
      */
     public static RowlockProcess in(Path home, List<String> jvmOptions, Map<String, String> settings) {
         List<Integer> ports = FreePorts.take(3);
@@ -134,7 +135,7 @@ public final class RowlockProcess extends ServerProcess {
         return Path.of(setting("rowlock.data-dir"));
     }
 
-    /** What the command line says for a name. */
+    /** Returns the value of a setting on the command line. */
     public String setting(String name) {
         String value = settings.get(name);
         if (value == null) {
@@ -174,7 +175,10 @@ public final class RowlockProcess extends ServerProcess {
         }
     }
 
-    /** A killed node leaves its PostgreSQL to be adopted by the next start; after the last one nobody would. */
+    /**
+     * A killed node leaves its PostgreSQL running for the next start to adopt. After the last start it must be stopped
+     * here.
+     */
     @Override
     protected void endLeftovers() {
         postmaster().ifPresent(left -> {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A command that runs beside the test, such as a consumer that ends only when it is told to. Used by one thread. */
+/** A command that runs alongside the test, such as a consumer that runs until it is stopped. Used by one thread. */
 public final class RunningCommand implements AutoCloseable {
     private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
 
@@ -92,7 +92,7 @@ public final class RunningCommand implements AutoCloseable {
         return new CommandResult(command, process.exitValue(), read(out), read(err));
     }
 
-    /** Ends the process, if it runs, and forgets its output. */
+    /** Ends the process, if it runs, and discards its output. */
     @Override
     public void close() {
         if (process.isAlive()) {

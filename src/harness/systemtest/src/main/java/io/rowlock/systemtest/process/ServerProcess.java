@@ -16,8 +16,8 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker as a child process: started, asked until it serves, stopped or killed, started again on the same data and ports. Its output goes to two files
- * that survive the process. Used by one thread at a time.
+ * A broker as a child process. It can be started, probed until it serves, stopped or killed, and restarted with the
+ * same data and ports. Its output goes to two files that outlive the process. Used by one thread at a time.
  */
 public abstract class ServerProcess implements Brokers, AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
@@ -31,7 +31,7 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
     private final Path home;
     private @Nullable Process process;
 
-    /** @param home an own directory of this server; data and output are kept below it */
+    /** @param home a directory for this server alone, which holds its data and output */
     protected ServerProcess(Path home) {
         this.home = home;
         try {
@@ -44,16 +44,16 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
     /** The command line that runs the server in the foreground. */
     protected abstract List<String> command();
 
-    /** What must happen before the first start on fresh data; nothing by default. */
+    /** Prepares fresh data for the first start. Does nothing by default. */
     protected void prepare() {}
 
-    /** Ends what the server's death leaves behind; nothing by default. */
+    /** Stops any processes that the server leaves behind. Does nothing by default. */
     protected void endLeftovers() {}
 
     /** The port for clients, on 127.0.0.1. */
     public abstract int clientPort();
 
-    /** The directory under which the server keeps its partitions. */
+    /** The directory under which the server stores its partitions. */
     public abstract Path dataDirectory();
 
     @Override
@@ -119,7 +119,7 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
         awaitExit(STOP_LIMIT);
     }
 
-    /** SIGSTOP: it neither does anything nor breaks its connections. */
+    /** Sends SIGSTOP: the process stops running but does not close its connections. */
     public final void pause() {
         Signals.send("STOP", List.of(pid()));
     }
@@ -194,7 +194,9 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
         return text.substring(Math.max(0, text.length() - TAIL_CHARS));
     }
 
-    /** Ends the process, if it runs, and removes its data unless they were another's; the output stays. */
+    /**
+     * Ends the process, if it runs, and removes its data unless the data belongs to another server; the output stays.
+     */
     @Override
     public final void close() {
         if (isAlive()) {

@@ -3,7 +3,7 @@ package io.rowlock.systemtest.process;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Signals that Java cannot send by itself. */
+/** Sends signals that Java has no API for. */
 final class Signals {
     private Signals() {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which process has opened a TCP connection of 127.0.0.1. Linux, IPv4 and IPv6. */
+/** Finds the process that opened a TCP connection on 127.0.0.1. Supports Linux, with IPv4 and IPv6. */
 final class SocketOwners {
     private SocketOwners() {}
 

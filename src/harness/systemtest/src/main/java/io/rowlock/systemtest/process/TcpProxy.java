@@ -21,8 +21,9 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A port on 127.0.0.1 that leads to another one, over links that can be cut, delayed and healed. While nobody listens there,
- * nobody listens here: connections are refused, as by the target itself. Two threads for each connection: for tests.
+ * A TCP proxy on 127.0.0.1 whose links can be cut, delayed and healed. While the target does not listen, the proxy does
+ * not either, so connections are refused as the target would refuse them. It uses two threads per connection and is for
+ * tests only.
  */
 public final class TcpProxy implements AutoCloseable {
     private static final int CHUNK = 64 << 10;
@@ -41,7 +42,7 @@ public final class TcpProxy implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param target the port to which connections go, asked for each
+     * @param target the destination port, looked up for each connection
      * @param linkOf the link that a connection uses, by the port from which it comes
      */
     public TcpProxy(IntSupplier target, IntFunction<Link> linkOf) {
@@ -71,7 +72,7 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    /** A paused process listens as well: its kernel answers. */
+    /** A paused process also listens, because its kernel accepts connections. */
     private boolean isTargetListening() {
         try (Socket probe = connect()) {
             return probe.isConnected();
@@ -130,7 +131,7 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    /** From now on connections are refused, until somebody listens at the target again. */
+    /** Refuses connections until the target listens again. */
     private synchronized void refuse() {
         try {
             if (server != null) {
@@ -169,9 +170,9 @@ public final class TcpProxy implements AutoCloseable {
                 out.write(chunk, 0, read);
             }
         } catch (IOException expected) {
-            // Either end broke it: so the other one hears the same.
+            // One end broke the connection, so break it for the other end too.
         } finally {
-            // Whoever hears of the end and comes back at once is to be refused already.
+            // A client that sees the close and reconnects immediately must already be refused.
             if (way == Way.ANSWERS && !closed && !isTargetListening()) {
                 refuse();
             }

@@ -15,9 +15,10 @@ import org.apache.kafka.streams.ThreadMetadata;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 
 /**
- * Runs {@link StreamsTopology} until SIGTERM and tells on standard output, line by line, what a test waits for: {@code state RUNNING}, {@code tasks
- * active=4 standby=4} after each change of the assignment, {@code restored <changelog> <records>}. Its one argument is a file of Kafka Streams'
- * settings; what stands there under {@code changelog.} are settings of the changelogs.
+ * Runs {@link StreamsTopology} until SIGTERM and prints the events that a test waits for to standard output, one per
+ * line: {@code state RUNNING}, {@code tasks active=4 standby=4} after each change of the assignment,
+ * {@code restored <changelog> <records>}. Its one argument is a file of Kafka Streams' settings; entries under
+ * {@code changelog.} are settings of the changelogs.
  */
 public final class StreamsApp {
     private static final String CHANGELOG_PREFIX = "changelog.";
@@ -79,7 +80,7 @@ public final class StreamsApp {
         return "tasks active=" + active + " standby=" + standby;
     }
 
-    /** Tells how many records of a changelog were read to have the state back; said by the threads that restore. */
+    /** Prints how many changelog records were read to restore the state. Called by the restoring threads. */
     private static final class Restored implements StateRestoreListener {
         @Override
         public void onRestoreStart(TopicPartition changelog, String store, long from, long to) {}

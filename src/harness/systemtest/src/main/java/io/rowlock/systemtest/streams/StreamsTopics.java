@@ -2,12 +2,12 @@ package io.rowlock.systemtest.streams;
 
 import java.util.List;
 
-/** The topics of {@link StreamsTopology}, all with the same number of partitions: what goes in, and what comes out. */
+/** The input and output topics of {@link StreamsTopology}, all with the same number of partitions. */
 public final class StreamsTopics {
     /** Lines of words, without order. */
     public static final String LINES = "lines";
 
-    /** How often each word was seen: an update for each change. */
+    /** The count of each word, with an update for each change. */
     public static final String COUNTS = "counts";
 
     /** Numbers by sensor, with the time at which each was read. */
@@ -36,7 +36,7 @@ public final class StreamsTopics {
     /** The outer join of both. */
     public static final String JOINED = "joined";
 
-    /** What the left one refers to, in the right one. */
+    /** The records of the right table that the left table refers to. */
     public static final String REFERRED = "referred";
 
     private StreamsTopics() {}

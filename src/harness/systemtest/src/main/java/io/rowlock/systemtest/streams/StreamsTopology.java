@@ -25,14 +25,15 @@ import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.WindowStore;
 
 /**
- * What people do with Kafka Streams, in one application: a word count by way of a repartition topic, tumbling windows that come out when they close,
- * session windows, a stream joined with a table, and two tables joined by their keys and by reference. Each has state with a changelog. All but the
- * counts are idempotent: a record that is processed twice leaves the same result, as long as none is deleted.
+ * A topology with the typical uses of Kafka Streams: a word count through a repartition topic, tumbling windows that
+ * are emitted when they close, session windows, a stream joined with a table, and two tables joined by their keys and
+ * by reference. Each has state with a changelog. All but the counts are idempotent: a record that is processed twice
+ * leaves the same result, as long as none is deleted.
  */
 final class StreamsTopology {
     /**
-     * Longer than anything takes here: a record that is processed again must find the window that it is in already, and not begin it anew with itself
-     * alone.
+     * Longer than any test: a reprocessed record must find its existing window, and not re-create the window with only
+     * itself in it.
      */
     private static final Duration RETENTION = Duration.ofDays(1);
 

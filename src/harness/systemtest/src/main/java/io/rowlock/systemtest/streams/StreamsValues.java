@@ -3,7 +3,9 @@ package io.rowlock.systemtest.streams;
 import java.time.Duration;
 import java.util.TreeSet;
 
-/** What the topology and who computes its results otherwise must agree on, without Kafka Streams itself. */
+/**
+ * Value logic shared by the topology and the code that computes its expected results. Does not depend on Kafka Streams.
+ */
 public final class StreamsValues {
     public static final Duration WINDOW = Duration.ofSeconds(10);
     public static final Duration GRACE = Duration.ofSeconds(5);
@@ -11,7 +13,7 @@ public final class StreamsValues {
 
     private StreamsValues() {}
 
-    /** The key in the right table that a value of the left one refers to: what stands before its first dash. */
+    /** The key in the right table that a value of the left one refers to: the text before its first dash. */
     public static String reference(String left) {
         return left.substring(0, left.indexOf('-'));
     }

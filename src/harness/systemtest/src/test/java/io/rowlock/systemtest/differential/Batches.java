@@ -18,7 +18,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
-/** What a produce request carries for one partition: record batches, good or damaged. */
+/** The record batches, valid or damaged, that a produce request carries for one partition. */
 record Batches(List<Batch> batches) {
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
@@ -30,7 +30,7 @@ record Batches(List<Batch> batches) {
     private static final int SEQUENCE_AT = 53;
     private static final int COUNT_AT = 57;
 
-    /** What is wrong with a batch; all but {@link #CRC} and what changes its length leave the checksum true. */
+    /** A defect in a batch. All except {@link #CRC} and those that change the length leave the checksum valid. */
     enum Damage {
         NONE,
         CHECKSUM_ANEW,
@@ -98,7 +98,7 @@ record Batches(List<Batch> batches) {
                 batch.items().stream().map(Item::record).toArray(SimpleRecord[]::new));
         ByteBuffer source = records.buffer().duplicate();
         ByteBuffer copy = ByteBuffer.allocate(source.remaining()).put(source).flip();
-        // Kafka's own builder refuses to write what is below zero.
+        // Kafka's own builder rejects negative values.
         copy.putShort(EPOCH_AT, (short) batch.epoch());
         copy.putInt(SEQUENCE_AT, batch.sequence());
         return damaged(copy, batch.damage() == Damage.NONE ? Damage.CHECKSUM_ANEW : batch.damage());
@@ -139,7 +139,7 @@ record Batches(List<Batch> batches) {
         batch.putShort(ATTRIBUTES_AT, (short) (batch.getShort(ATTRIBUTES_AT) | bits));
     }
 
-    /** The batches of a fetch answer, as far as they are whole, and how many bytes follow. */
+    /** The batches of a fetch response, as far as they are complete, and how many bytes follow. */
     static Map<String, Object> tree(MemoryRecords records) {
         List<Object> batches = new ArrayList<>();
         int whole = 0;

@@ -9,11 +9,11 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one broker's answers taught in one run: the values behind {@link Ref}s, and names for the values that each broker chooses for itself, so that answers
- * of two brokers can be compared.
+ * The values learned from one broker's responses in one run. These are the values behind {@link Ref}s, and names for
+ * the values that each broker chooses itself, so that the responses of two brokers can be compared.
  */
 final class Bindings {
-    /** No broker chooses it, so it stands for the id of a topic that never was. */
+    /** No broker chooses it, so it serves as the id of a topic that never existed. */
     private static final Uuid NOBODYS_TOPIC = new Uuid(77, 77);
 
     private static final long NOBODYS_PRODUCER = 987_654_321L;
@@ -57,7 +57,7 @@ final class Bindings {
         };
     }
 
-    /** Takes from an answer what later requests refer to. */
+    /** Stores the values of a response that later requests refer to. */
     void learn(Request request, Map<String, Object> answer) {
         switch (request.api()) {
             case METADATA, DESCRIBE_TOPIC_PARTITIONS -> topics(answer.get("topics"));
@@ -136,7 +136,7 @@ final class Bindings {
         return text.startsWith(prefix);
     }
 
-    /** What both brokers would say for a value that each chooses for itself; other values as they are. */
+    /** Returns a form common to both brokers for a value that each chooses itself. Other values are unchanged. */
     Object canonical(String field, Object value) {
         if (value instanceof Uuid id) {
             return id.equals(Uuid.ZERO_UUID) ? "zero" : names.getOrDefault("topic_id " + id, "unknown id");

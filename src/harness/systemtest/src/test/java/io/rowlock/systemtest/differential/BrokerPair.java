@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Apache Kafka and Rowlock side by side, with the same settings and nothing in them. */
 final class BrokerPair implements AutoCloseable {
-    /** No group waits for members that might still come, and nothing is removed while one compares. */
+    /** No group waits for members that might still come, and nothing is removed during a comparison. */
     private static final Map<String, String> SETTINGS = Map.of(
             "group.initial.rebalance.delay.ms", "0",
             "log.initial.task.delay.ms", "86400000",
@@ -58,7 +58,7 @@ final class BrokerPair implements AutoCloseable {
         return rowlock;
     }
 
-    /** Both answer "not yet" until their coordinators have loaded, which is no difference. */
+    /** Both respond "not yet" until their coordinators have loaded, which is no difference. */
     private void warmUp() {
         Request find = request(ApiKeys.FIND_COORDINATOR, 3, Map.of("key", "any"));
         Request commits = request(

@@ -4,7 +4,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Choices that one seed decides. */
+/** Random choices determined by one seed. */
 final class Chance {
     private final Random random;
     private boolean naughty;
@@ -13,12 +13,15 @@ final class Chance {
         random = new Random(seed);
     }
 
-    /** Decides whether {@link #oddly} may choose what is wrong until the next decision: most requests have no fault, so that something comes of them. */
+    /**
+     * Decides whether {@link #oddly} may choose invalid values until the next decision. Most requests are valid, so
+     * that they have an effect.
+     */
     void drawMood() {
         naughty = in(3);
     }
 
-    /** Whether the present request may hold what is wrong. */
+    /** Whether the current request may contain invalid values. */
     boolean isNaughty() {
         return naughty;
     }
@@ -47,7 +50,7 @@ final class Chance {
         return choice == choices.length ? null : choices[choice];
     }
 
-    /** What is right, or now and then what is not. */
+    /** Returns the valid value, or occasionally an invalid one. */
     @SafeVarargs
     @SuppressWarnings("varargs")
     final <T> T oddly(Supplier<? extends T> right, T... wrong) {

@@ -11,11 +11,15 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks through two answers to the same request and gathers where they differ. Elements of lists are matched by what names them and not by their place, but
- * where Kafka promises an order. What a broker chooses for itself is compared by the name that its {@link Bindings} have for it.
+ * Compares two responses to the same request and collects the differences. List elements are matched by key and not by
+ * position, except where Kafka guarantees an order. A value that a broker chooses itself is compared by its name in the
+ * broker's {@link Bindings}.
  */
 final class Comparison {
-    /** What names an element of a list; the first that is there counts, and where several elements share it, their order does. */
+    /**
+     * The fields that identify a list element. The first one present counts, and where several elements share it, their
+     * order does.
+     */
     private static final List<String> KEYS = List.of(
             "name",
             "topic",
@@ -35,7 +39,7 @@ final class Comparison {
             "node_id",
             "log_dir");
 
-    /** The order of these is part of what Kafka says. */
+    /** Kafka guarantees the order of these lists. */
     private static final Set<String> ORDERED =
             Set.of("DescribeTopicPartitions topics[]", "DescribeTopicPartitions topics[].partitions[]");
 
@@ -44,7 +48,7 @@ final class Comparison {
 
     private static final long FIRST_OWN_TIME = 1_780_000_000_000L;
 
-    /** Each broker has its own, and nothing more can be said of them. */
+    /** Fields whose values are specific to each broker and cannot be compared. */
     private static final Set<String> OWN = Set.of("port", "cluster_id", "log_dir", "total_bytes", "usable_bytes");
 
     private final Request request;
@@ -125,7 +129,7 @@ final class Comparison {
         return elements;
     }
 
-    /** Kafka tells of a topic's partitions in two places where only some of them are in error. */
+    /** Kafka reports a topic's partitions in two places where only some of them are in error. */
     private static Map<Object, Object> joined(Map<?, ?> topic, Map<?, ?> more) {
         Map<Object, Object> whole = new LinkedHashMap<>(topic);
         whole.replaceAll((field, value) -> {
@@ -139,7 +143,7 @@ final class Comparison {
         return whole;
     }
 
-    /** What other runs left behind is no part of an answer: groups live on for as long as their members' sessions. */
+    /** Leftovers of other runs are ignored in a response: groups live as long as their members' sessions. */
     private boolean isOfThisRun(Object element, Bindings bindings) {
         if (request.api() != ApiKeys.LIST_GROUPS || !(element instanceof Map<?, ?> group)) {
             return true;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sends sequences to both brokers and compares the answers. Used by one thread. */
+/** Sends sequences to both brokers and compares the responses. Used by one thread. */
 final class DifferentialRun {
 
     private final Peer kafka;
@@ -22,7 +22,7 @@ final class DifferentialRun {
     /** An accepted difference has made the logs differ. */
     private boolean parted;
 
-    /** A request whose answers differ in ways that nobody accepted. */
+    /** A request whose responses have differences that are not accepted. */
     record Finding(Request request, List<Difference> differences) {
         /** Whether the other one is about the same fields of the same API. */
         boolean resembles(Finding other) {
@@ -54,7 +54,10 @@ final class DifferentialRun {
         this.settling = new Settling(kafka, rowlock);
     }
 
-    /** What differed first in a sequence, if anything did, and in answers that were still to come then. The brokers are left without topics. */
+    /**
+     * Returns the first differences in a sequence, if any, and those in the responses still pending then. The brokers
+     * are left without topics.
+     */
     List<Finding> run(List<Request> sequence) {
         String prefix = name + runs++ + "-";
         kafka.begin(prefix);
@@ -79,7 +82,7 @@ final class DifferentialRun {
         return accepted;
     }
 
-    /** How many answers were compared, by API and version. */
+    /** How many responses were compared, by API and version. */
     Map<String, Integer> compared() {
         return compared;
     }

@@ -15,10 +15,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
 /**
- * Apache Kafka and Rowlock answer random requests alike, but for what {@link AcceptedDifference} lists, and that list holds nothing that no longer occurs.
- * {@link KnownDifferences} meets each of the list in every run. {@code -Drowlock.systemtest.differential.seeds=<n>} runs more sequences,
- * {@code -Drowlock.systemtest.differential.seed=<n>} begins at another one than the first, and {@code -Drowlock.systemtest.differential.steps=<n>} makes
- * each longer.
+ * Tests that Apache Kafka and Rowlock respond alike to random requests, except as {@link AcceptedDifference} lists, and
+ * that every listed difference still occurs. {@link KnownDifferences} triggers each of them in every run.
+ * {@code -Drowlock.systemtest.differential.seeds=<n>} runs more sequences,
+ * {@code -Drowlock.systemtest.differential.seed=<n>} begins at another one than the first, and
+ * {@code -Drowlock.systemtest.differential.steps=<n>} makes each longer.
  */
 @BothTiers
 class DifferentialTest {
@@ -28,7 +29,7 @@ class DifferentialTest {
     private static final int SHRINKING_TRIES = 80;
 
     @Test
-    void bothAnswerAlike() {
+    void bothRespondAlike() {
         try (BrokerPair pair = BrokerPair.start()) {
             DifferentialRun run = new DifferentialRun("run", pair.kafka(), pair.rowlock());
             ServedVersions versions = ServedVersions.of(pair.kafka(), pair.rowlock());
@@ -59,7 +60,10 @@ class DifferentialTest {
         }
     }
 
-    /** What is found twice: some of what a request changes each broker follows a moment later, and nothing shows when. */
+    /**
+     * Returns only the findings that occur twice. Each broker applies some changes slightly after the request, with no
+     * signal of when.
+     */
     private static List<Finding> findings(DifferentialRun run, List<Request> sequence) {
         List<Finding> once = run.run(sequence);
         if (once.isEmpty()) {

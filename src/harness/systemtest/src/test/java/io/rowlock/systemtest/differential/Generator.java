@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Makes the sequence of requests that a seed stands for. */
+/** Generates the sequence of requests for a seed. */
 final class Generator {
     /** In single requests; {@link GroupFlow} sends those that wait for one another. */
     private static final Set<ApiKeys> COMPARED = EnumSet.of(
@@ -90,7 +90,7 @@ final class Generator {
         return generator.sequence;
     }
 
-    /** What is compared in this build. */
+    /** The APIs that are compared in this build. */
     static Set<ApiKeys> compared() {
         return COMPARED;
     }

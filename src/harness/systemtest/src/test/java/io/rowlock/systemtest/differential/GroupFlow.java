@@ -35,7 +35,7 @@ final class GroupFlow {
     }
 
     private void second() {
-        // One that was only invited leaves Kafka with a rebalance and Rowlock without: no such one is to leave.
+        // If a member that has only received an id leaves, Kafka rebalances and Rowlock does not. Avoid that case.
         boolean leaves = chance.in(2);
         join("b", true, leaves);
         heartbeat("a");
@@ -51,8 +51,8 @@ final class GroupFlow {
     /**
      * Twice where the version makes a member take its id first.
      *
-     * @param first whether what it says of protocols must be right, as where there may be no group yet: one that Kafka refuses leaves an empty one
-     *     behind, Rowlock nothing
+     * @param first whether its protocols must be valid, as when the group may not exist yet: a rejected join leaves an
+     *     empty group in Kafka, and none in Rowlock
      */
     private void join(String actor, boolean waits, boolean first) {
         short version = versions.apply(ApiKeys.JOIN_GROUP);

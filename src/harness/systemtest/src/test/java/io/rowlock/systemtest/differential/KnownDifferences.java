@@ -8,7 +8,7 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.CompressionType;
 
-/** A sequence that meets every {@link AcceptedDifference}, so that none has to wait for the seed that does. */
+/** A sequence that triggers every {@link AcceptedDifference}, so that none depends on a particular seed. */
 final class KnownDifferences {
     private static final Object TOPIC = Ref.topic("t0");
     private static final int TIMEOUT_MS = 30_000;

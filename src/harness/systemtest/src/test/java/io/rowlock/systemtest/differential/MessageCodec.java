@@ -21,7 +21,9 @@ import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
-/** Turns trees of maps and lists into requests and answers into trees, by Kafka's own schemas: any API in any version. */
+/**
+ * Turns trees of maps and lists into requests and responses into trees, by Kafka's own schemas: any API in any version.
+ */
 final class MessageCodec {
     private MessageCodec() {}
 
@@ -32,7 +34,7 @@ final class MessageCodec {
     /**
      * A request with its header, without the length in front.
      *
-     * @param values what stands in the body for each value in the tree
+     * @param values maps each value in the tree to the value in the body
      */
     static byte[] request(Request request, int correlationId, UnaryOperator<@Nullable Object> values) {
         Schema schema = requestSchema(request.api(), request.version());
@@ -50,13 +52,13 @@ final class MessageCodec {
         return out.array();
     }
 
-    /** The body of an answer, which must be there to its last byte. */
+    /** Decodes a response body, which must be complete to its last byte. */
     static Map<String, Object> response(ApiKeys api, short version, ByteBuffer frame) {
         frame.getInt();
         if (api.responseHeaderVersion(version) >= 1) {
             frame.get();
         }
-        // An ApiVersions answer in version 0 stands for "not that version".
+        // An ApiVersions response in version 0 means that the requested version is not supported.
         ByteBuffer asVersion0 = frame.duplicate();
         Map<String, Object> tree;
         try {

@@ -14,7 +14,10 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
-/** One of the two brokers, with a connection for each actor. An answer is a tree as {@link MessageCodec} makes it. Used by one thread. */
+/**
+ * One of the two brokers, with a connection for each actor. A response is a tree as {@link MessageCodec} makes it. Used
+ * by one thread.
+ */
 final class Peer implements AutoCloseable {
     private static final int PATIENCE_MS = 15_000;
     private static final Map<String, Object> CLOSED = Map.of("connection", "closed");
@@ -30,7 +33,7 @@ final class Peer implements AutoCloseable {
         this.port = port;
     }
 
-    /** Forgets what the last run taught. */
+    /** Discards the values learned in the last run. */
     void begin(String prefix) {
         lines.values().forEach(Line::close);
         lines.clear();
@@ -41,7 +44,7 @@ final class Peer implements AutoCloseable {
         return bindings;
     }
 
-    /** Writes a request without waiting for its answer, which {@link #receive} gives. */
+    /** Writes a request without waiting for its response, which {@link #receive} gives. */
     void send(Request request) {
         Line line = lines.computeIfAbsent(request.actor(), actor -> new Line(port));
         line.send(MessageCodec.request(request, correlationId++, bindings::resolve));
@@ -57,7 +60,7 @@ final class Peer implements AutoCloseable {
         return line == null || line.isReadable();
     }
 
-    /** The answer to the oldest request of this actor that has none, and what it teaches. */
+    /** Returns the response to this actor's oldest pending request, and learns its values. */
     Map<String, Object> receive(Request request) {
         Line line = lines.get(request.actor());
         if (line == null) {
@@ -81,7 +84,7 @@ final class Peer implements AutoCloseable {
         }
     }
 
-    /** A request and its answer. */
+    /** Sends a request and returns its response. */
     Map<String, Object> exchange(Request request) {
         send(request);
         return receive(request);
@@ -121,7 +124,7 @@ final class Peer implements AutoCloseable {
             }
         }
 
-        /** That the other end hung up shows when reading. */
+        /** The next read detects that the other end has closed the connection. */
         void send(byte[] body) {
             ByteBuffer frame =
                     ByteBuffer.allocate(4 + body.length).putInt(body.length).put(body);

@@ -11,13 +11,16 @@ import java.util.Map;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Record batches of producers with and without an id; knows which sequence number an idempotent one would send next. */
+/**
+ * Generates record batches of producers with and without an id. Tracks which sequence number an idempotent one would
+ * send next.
+ */
 final class ProduceData {
     /** Past enough for every default limit, and the same in every run. */
     static final long TIME = 1_750_000_000_000L;
 
     private static final long FAR_FUTURE = 10_000_000_000_000L;
-    /** All but those for which one broker appends what the other refuses: what comes after would differ, too. */
+    /** All but those for which one broker appends what the other rejects: later responses would differ, too. */
     private static final Damage[] DAMAGES = Arrays.stream(Damage.values())
             .filter(damage -> damage != Damage.TRAILING_BYTE && damage != Damage.MAGIC_3)
             .toArray(Damage[]::new);
@@ -31,13 +34,13 @@ final class ProduceData {
         this.chance = chance;
     }
 
-    /** That a producer has a new id. */
+    /** Records that a producer has a new id. */
     void renewed(String producer) {
         nextSequence.keySet().removeIf(key -> key.startsWith(producer));
         lastBatch.keySet().removeIf(key -> key.startsWith(producer));
     }
 
-    /** What a partition of a topic is sent. */
+    /** Returns the records to send to a partition. */
     Object records(String topic, int partition) {
         List<Batch> batches = new ArrayList<>();
         int count = chance.oddly(() -> 1, 0, 2);
@@ -60,7 +63,7 @@ final class ProduceData {
         }
         int next = nextSequence.getOrDefault(key, 0);
         Object id = new Ref(Ref.Kind.PRODUCER_ID, chance.in(30) ? "nobody" : producer);
-        // Who begins in the middle ends the comparison.
+        // A producer that starts in the middle of a sequence ends the comparison.
         int sequence = nextSequence.containsKey(key)
                 ? chance.oddly(() -> next, next + 5, 0, -1, Integer.MAX_VALUE)
                 : chance.oddly(() -> 0, -1);

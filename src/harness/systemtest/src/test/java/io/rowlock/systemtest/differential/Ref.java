@@ -1,6 +1,9 @@
 package io.rowlock.systemtest.differential;
 
-/** A value in a request that is another at each broker, or in each run: what it stands for there, the broker's {@link Bindings} know. */
+/**
+ * A placeholder in a request for a value that differs between brokers or runs. The broker's {@link Bindings} resolve
+ * it.
+ */
 record Ref(Kind kind, String name) {
 
     enum Kind {
@@ -12,7 +15,7 @@ record Ref(Kind kind, String name) {
         TOPIC_ID,
         /** The member id that a group last gave to an actor, {@code group/actor}. */
         MEMBER_ID,
-        /** The generation that a group last told anyone. */
+        /** The generation that a group last returned to any member. */
         GENERATION,
         PRODUCER_ID,
         /** The fetch session that a name was last used for. */

@@ -10,14 +10,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One request of a sequence, with {@link Ref}s in place of what the brokers choose.
  *
- * @param actor who sends it, on a connection of its own and with this client id
- * @param label the name under which what the answer brings is kept (a producer id, a fetch session), or empty
- * @param waits whether the answer may take another actor's request to come
- * @param body field names to values: numbers, strings, booleans, byte arrays, lists, maps, {@link Ref}s, {@link Batches}, null
+ * @param actor the sender, on a connection of its own and with this client id
+ * @param label the name under which the response's value is stored (a producer id, a fetch session), or empty
+ * @param waits whether the response may depend on another actor's request
+ * @param body field names to values: numbers, strings, booleans, byte arrays, lists, maps, {@link Ref}s,
+ *     {@link Batches}, null
  */
 record Request(ApiKeys api, short version, String actor, String label, boolean waits, Map<String, Object> body) {
 
-    /** Whether sending it once more asks for the same answer and changes nothing. */
+    /** Whether repeating the request gives the same response and changes nothing. */
     boolean isReadOnly() {
         return switch (api) {
             case METADATA,
@@ -39,7 +40,7 @@ record Request(ApiKeys api, short version, String actor, String label, boolean w
         };
     }
 
-    /** Whether what follows must wait until both brokers have made it true everywhere. */
+    /** Whether later requests must wait until both brokers have fully applied this one. */
     boolean changesMetadata() {
         return switch (api) {
             case CREATE_TOPICS,

@@ -14,8 +14,9 @@ import org.apache.kafka.common.protocol.types.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the body of any request by its schema. What goes into a field is asked of suppliers by the field's path ({@code Fetch.topics.topic}) or else by its
- * name; lists that nobody supplies get a few elements, and the rest what says nothing (zero, empty, null). A supplier of a structure may leave fields out.
+ * Fills the body of any request by its schema. A field's value comes from a supplier, found by the field's path
+ * ({@code Fetch.topics.topic}) or else by its name; lists without a supplier get a few elements, and other fields a
+ * neutral value (zero, empty, null). A supplier of a structure may leave fields out.
  */
 final class SchemaFiller {
     private static final List<String> KEYS = List.of(
@@ -84,7 +85,10 @@ final class SchemaFiller {
         return chance.isNaughty() && !onceOnly ? elements : distinct(elements);
     }
 
-    /** What a request names, it names once; wrong ones may name a partition or a group again, but not to produce to it. */
+    /**
+     * Removes duplicates from a request. An invalid request may repeat a partition or a group, but not to produce to
+     * it.
+     */
     private static List<Object> distinct(List<Object> elements) {
         Map<Object, Object> byName = new LinkedHashMap<>();
         for (Object element : elements) {
@@ -104,7 +108,7 @@ final class SchemaFiller {
         Supplier<?> supplier = suppliers.getOrDefault(path, suppliers.get(name));
         Object given = supplier == null ? Map.of() : supplier.get();
         if (element instanceof Schema schema) {
-            // A name may stand for numbers in one API and for structures in another.
+            // A name may denote numbers in one API and for structures in another.
             Map<?, ?> fields = given instanceof Map<?, ?> map ? map : Map.of();
             return struct(schema, path.substring(0, path.length() - 2), fields);
         }

@@ -15,10 +15,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Waits until what one request changed is true for the next: Apache Kafka's broker hears of changes a moment after its controller has made them. */
+/**
+ * Waits until the changes of one request are visible to the next. Apache Kafka's broker learns of changes shortly after
+ * its controller has made them.
+ */
 final class Settling {
     private static final List<String> TOPICS = List.of("t0", "t1", "t2", "t3", "t4", "t5", "t9", "t.5", "t_5");
-    /** What settles at once; a difference in it is for a comparison to find. */
+    /** Values that settle immediately. The comparison finds any difference in them. */
     private static final Set<String> SPOKEN_OF_ELSEWHERE = Set.of(
             "results[].configs[].is_sensitive",
             "results[].configs[].read_only",
@@ -52,11 +55,11 @@ final class Settling {
                 .until(poll, value -> expected.test(value) || System.nanoTime() - deadline > 0);
     }
 
-    /** Until both brokers say the same of all topics, or will not: then a comparison shows it. */
+    /** Waits until both brokers describe all topics alike. If they never do, a comparison shows it. */
     void await(Request change) {
         settled(() -> agree(metadata()) && agree(offsets()) && agree(configs()), agreed -> agreed);
         if (change.api() == ApiKeys.ALTER_CONFIGS || change.api() == ApiKeys.INCREMENTAL_ALTER_CONFIGS) {
-            // Kafka tells of settings a moment before its logs follow them, and nothing shows when they do.
+            // Kafka reports settings shortly before its logs apply them, with no signal of when they do.
             LockSupport.parkNanos(UNSEEN.toNanos());
         }
     }
@@ -98,7 +101,7 @@ final class Settling {
         return new Request(ApiKeys.DESCRIBE_CONFIGS, (short) 4, ACTOR, "", false, Map.of("resources", resources));
     }
 
-    /** Whether both brokers have taken up a request that neither answers yet. */
+    /** Whether both brokers have started on a request and neither has responded yet. */
     boolean isKeptWaiting(Request request) {
         BooleanSupplier answered = () -> kafka.hasAnswered(request) || rowlock.hasAnswered(request);
         poll(

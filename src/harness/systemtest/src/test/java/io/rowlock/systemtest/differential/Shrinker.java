@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Drops from a failing sequence what it does not need to fail: halves first, then quarters, down to single requests. */
+/**
+ * Shrinks a failing sequence by dropping the requests that it does not need to fail: first halves, then quarters, down
+ * to single requests.
+ */
 final class Shrinker {
     private final Predicate<List<Request>> fails;
     private int triesLeft;

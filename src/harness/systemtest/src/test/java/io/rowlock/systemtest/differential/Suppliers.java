@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What goes into the fields of requests. */
+/** The suppliers of values for request fields. */
 final class Suppliers {
     private static final int TIMEOUT_MS = 30_000;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The topics, partitions, offsets, groups and members that requests speak of, and what they say wrong about them. */
+/** The topics, partitions, offsets, groups and members that requests refer to, with invalid variants. */
 final class Vocabulary {
     private static final String[] ILLEGAL_NAMES = {"", ".", "..", "no spaces", "x".repeat(250), "a/b"};
 
@@ -18,7 +18,7 @@ final class Vocabulary {
         this.chance = chance;
     }
 
-    /** What later choices of partitions and records are about. */
+    /** The topic that later choices of partitions and records refer to. */
     String lastTopic() {
         return topic;
     }

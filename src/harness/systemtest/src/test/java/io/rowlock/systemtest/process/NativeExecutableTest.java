@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the command line that starts a native executable of the node. */
 class NativeExecutableTest {
     private final NativeExecutable executable = NativeExecutable.at("src/harness/systemtest/native-stand-in");
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Today's build opens the files and the database that the release wrote, finds everything in them, and can append. */
+/**
+ * Tests that today's build opens the files and the database that the release wrote, finds everything in them, and can
+ * append.
+ */
 class ReleasedDataTest {
 
     @Test

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Today's node accepts every released setting, and has every released SQL view, SQL function and HTTP route. {@code MetricsTest} checks
- * the released metrics, because their labels appear only with traffic.
+ * Tests that today's node accepts every released setting, and has every released SQL view, SQL function and HTTP route.
+ * {@code MetricsTest} checks the released metrics, because their labels appear only with traffic.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedNamesTest {

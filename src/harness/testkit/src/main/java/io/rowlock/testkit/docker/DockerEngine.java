@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * A Docker engine of the tests' own, whose images nobody else sees and which leaves the machine's network alone. It takes root and
- * Debian's package {@code docker.io}. Used by one thread.
+ * A private Docker engine for tests. Its images are not visible elsewhere, and it does not change the machine's
+ * network. It needs root and Debian's package {@code docker.io}. Used by one thread.
  */
 public final class DockerEngine implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
@@ -73,7 +73,7 @@ public final class DockerEngine implements AutoCloseable {
         return new DockerEngine(run, Program.start(command, run.resolve("out"), run.resolve("err")));
     }
 
-    /** Whether it answers, once that or the opposite is certain. */
+    /** Whether the engine responds. Waits until that is certain either way. */
     private boolean settles() {
         try {
             Wait.await("the Docker engine responds or exits")
@@ -112,23 +112,24 @@ public final class DockerEngine implements AutoCloseable {
     }
 
     private List<String> command(String... arguments) {
-        // Debian's engine comes without what newer clients build with by default.
+        // Debian's engine lacks the builder that newer clients use by default.
         List<String> command = new ArrayList<>(List.of("env", "DOCKER_BUILDKIT=0", "docker", "--host=" + address()));
         command.addAll(List.of(arguments));
         return command;
     }
 
-    /** What a {@code docker} command that has to succeed prints, without the end of the line. */
+    /** Runs a {@code docker} command that must succeed, and returns its output without the line ending. */
     public String docker(String... arguments) {
         return Program.output(command(arguments));
     }
 
     /**
-     * Makes sure that there is an image, and that it runs: where images cannot be unpacked or containers are forbidden, as inside
-     * others, an engine answers all the same.
+     * Makes sure that there is an image, and that it runs: where images cannot be unpacked or containers are forbidden,
+     * as inside others, an engine still responds.
      *
-     * @param program prints the archive of the image's file system, with {@code arguments}; not called where the image is there
-     * @param changes what else is to be known of the image, as in a Dockerfile
+     * @param program prints the archive of the image's file system, with {@code arguments}; not called where the image
+     *     is there
+     * @param changes further image settings, as in a Dockerfile
      */
     public void provide(String image, Path program, List<String> arguments, List<String> changes)
             throws NoDockerException {

@@ -1,6 +1,6 @@
 package io.rowlock.testkit.docker;
 
-/** No containers can be had on this machine; the message says why. */
+/** Thrown when this machine cannot run containers. The message gives the reason. */
 public final class NoDockerException extends Exception {
     private static final long serialVersionUID = 1;
 

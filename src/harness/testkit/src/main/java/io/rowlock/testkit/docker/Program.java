@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How a program of this machine ended, and what it wrote. */
+/** The exit code and output of a local program. */
 record Program(int exitCode, String out, String err) {
 
     private static final Duration LIMIT = Duration.ofMinutes(8);
@@ -55,7 +55,7 @@ record Program(int exitCode, String out, String err) {
         }
     }
 
-    /** What it printed, if it succeeded. */
+    /** The program's output, if it succeeded. */
     static String output(List<String> command) {
         Program ended = run(command);
         if (ended.exitCode != 0) {

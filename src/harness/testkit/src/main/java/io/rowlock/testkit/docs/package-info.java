@@ -1,4 +1,4 @@
-/** Pages of the documentation that are held to what the tests find. */
+/** Support for documentation pages that tests check and generate. */
 @NullMarked
 package io.rowlock.testkit.docs;
 

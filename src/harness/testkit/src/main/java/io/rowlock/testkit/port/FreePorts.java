@@ -15,9 +15,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ports that nobody listens on at the moment of asking. Not those that the operating system gives out itself: between asking
- * and listening one of thousands of outgoing connections could get them. A JVM reserves each port that it takes against the
- * user's other test JVMs, by locking one byte of a shared file until it exits.
+ * Finds TCP ports that are currently free. It avoids ephemeral ports, because one of thousands of outgoing connections
+ * could take such a port before the server listens. A JVM reserves each port that it takes against the user's other
+ * test JVMs, by locking one byte of a shared file until it exits.
  */
 public final class FreePorts {
     private static final int FIRST = 10_000;
@@ -26,7 +26,7 @@ public final class FreePorts {
 
     private static final int TRIES = 10_000;
 
-    /** All that were chosen: whose they are may not listen yet, or not at the moment. */
+    /** All ports chosen so far. Their owners may not be listening yet, or not at the moment. */
     private static final Set<Integer> CHOSEN = ConcurrentHashMap.newKeySet();
 
     private static final FileChannel RESERVATIONS = openReservations();

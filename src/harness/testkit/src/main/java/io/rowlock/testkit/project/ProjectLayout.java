@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Where the build puts what is started here. Found from the working directory upwards, so that a module and the root both work as one. */
+/**
+ * Locates the build outputs that tests start. The search goes upwards from the working directory, so it works from a
+ * module and from the root.
+ */
 public final class ProjectLayout {
     private ProjectLayout() {}
 
