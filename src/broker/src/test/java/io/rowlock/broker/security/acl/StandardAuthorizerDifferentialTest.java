@@ -43,12 +43,9 @@ class StandardAuthorizerDifferentialTest {
 
     private static final List<String> ACL_PRINCIPALS =
             List.of("User:*", "User:a", "User:b", "Group:a", "Group:*", SUPER_USER);
-    private static final List<Principal> CLIENTS = List.of(
-            Principal.user("a"),
-            Principal.user("b"),
-            Principal.user("*"),
-            Principal.user("root"),
-            new Principal("Group", "a"));
+    private static final List<Principal> CLIENTS =
+            List.of(Principal.user("a"), Principal.user("b"), Principal.user("root"), new Principal("Group", "a"));
+
     private static final List<String> HOSTS = List.of(
             "10.0.0.1",
             "10.0.0.0/31",

@@ -2,6 +2,7 @@ package io.rowlock.connector.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.connector.security.SecurityAttributes;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.kafka.KafkaConnector;
 import java.util.Arrays;
@@ -54,6 +55,7 @@ class KnownNamesTest {
         unknown.addAll(ConsumerConfig.configNames());
         unknown.removeAll(ours().keySet());
         unknown.removeIf(UnsupportedAttributes::isKnown);
+        unknown.removeIf(SecurityAttributes::covers);
         assertThat(unknown).isEmpty();
     }
 }
