@@ -24,6 +24,7 @@ import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
@@ -183,6 +184,7 @@ class RollingRestartTest {
     }
 
     @Test
+    @LongTier
     void aRestartedNodeJoinsOnlyTheIsrsThatNeedItUntilItsPeersHaveConnected() throws Exception {
         for (int id = 1; id <= 3; id++) {
             start(id, Map.of());

@@ -1,11 +1,13 @@
 package io.rowlock.connector;
 
+import io.rowlock.testkit.tier.LongTier;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /** Runs the contract on SmallRye's Kafka connector. */
+@LongTier
 class SmallRyeKafkaRecordTypesTest extends RecordTypesContract {
 
     SmallRyeKafkaRecordTypesTest() {

@@ -374,7 +374,7 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
 
     void alterClientQuotas() {
         ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "limited"));
-        Clients.get(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+        Clients.done(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                         client, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0)))))
                 .all());
         Wait.until(

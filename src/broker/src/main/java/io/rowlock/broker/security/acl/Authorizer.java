@@ -6,6 +6,7 @@ import io.rowlock.broker.security.AuthorizationMode;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.ApiKey;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +39,8 @@ public final class Authorizer {
         this.settings = settings;
         this.superUsersOnly = superUsersOnly;
         this.audit = audit;
+        // The series of the main APIs start at 0, so that the first denial shows as an increase.
+        List.of(ApiKey.PRODUCE, ApiKey.FETCH).forEach(api -> denials.put(api, new LongAdder()));
     }
 
     /** For a node with a listener that authenticates. Its declaration leaves the image if it is unregistered while it still runs. */
@@ -74,7 +77,7 @@ public final class Authorizer {
         audit.denied(principal, client, api.apiName(), operation.name(), resource);
     }
 
-    /** Reports the number of denials of each API that had one. */
+    /** Reports the number of denials of Produce, Fetch and each other API that had one. */
     public void readDenials(BiConsumer<ApiKey, Long> sink) {
         denials.forEach((api, count) -> sink.accept(api, count.sum()));
     }

@@ -76,7 +76,7 @@ class AuthorizerTest {
         assertThat(access.authorize(READ, TOPIC, "unprotected")).isTrue();
         Map<ApiKey, Long> denials = new HashMap<>();
         authorizer.readDenials(denials::put);
-        assertThat(denials).isEqualTo(Map.of(ApiKey.FETCH, 1L));
+        assertThat(denials).isEqualTo(Map.of(ApiKey.PRODUCE, 0L, ApiKey.FETCH, 1L));
     }
 
     private static boolean mayRead(ConnectionAuthorizer connection, Principal principal) {
