@@ -27,6 +27,12 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-systemtest</artifactId>
     </dependency>
+    <!-- The parent declares it for tests only, but starting a broker waits with it. -->
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- The PostgreSQL of a measured cluster, started by the node's own code, but not inside a node. -->
     <dependency>
       <groupId>io.rowlock</groupId>
