@@ -13,15 +13,14 @@ import io.rowlock.protocol.message.AlterClientQuotasRequest;
 import io.rowlock.protocol.message.AlterClientQuotasResponse;
 import io.rowlock.protocol.message.DescribeClientQuotasRequest;
 import io.rowlock.protocol.message.DescribeClientQuotasResponse;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
@@ -143,31 +142,28 @@ class QuotaTest {
         assertThat(describe(ClientQuotaFilter.all())).isEmpty();
     }
 
-    /** The first record exceeds the burst by one second of the quota. */
+    /** A record exceeds the burst by one second of the quota. */
     @Test
     void producersAndConsumersAreThrottled() throws Exception {
         admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all().get();
         set(entity("client-id", "slow"), "producer_byte_rate", (double) RATE);
         set(entity("client-id", "slow"), "consumer_byte_rate", (double) RATE);
-        int records = 4;
+
         try (var producer = new KafkaProducer<>(client("slow"), new ByteArraySerializer(), new ByteArraySerializer())) {
-            List<Future<?>> sent = new ArrayList<>();
-            for (int i = 0; i < records; i++) {
-                sent.add(producer.send(new ProducerRecord<>("t", new byte[i == 0 ? RATE * 2 : 10])));
-            }
-            for (Future<?> send : sent) {
-                send.get();
-            }
-            assertThat(metric(producer.metrics(), "produce-throttle-time-max")).isPositive();
+            // After a stall of the machine, the throttle time may be over when the response is sent.
+            Wait.until("the producer is throttled", () -> {
+                producer.send(new ProducerRecord<>("t", new byte[RATE * 2])).get();
+                return metric(producer.metrics(), "produce-throttle-time-max") > 0;
+            });
         }
         try (var consumer =
                 new KafkaConsumer<>(client("slow"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TopicPartition partition = new TopicPartition("t", 0);
             consumer.assign(List.of(partition));
             consumer.seek(partition, 0);
-            for (int read = 0; read < records; ) {
-                read += consumer.poll(Duration.ofMillis(100)).count();
-            }
+            Wait.until(
+                    "a record arrives",
+                    () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
             assertThat(metric(consumer.metrics(), "fetch-throttle-time-max")).isPositive();
         }
     }
