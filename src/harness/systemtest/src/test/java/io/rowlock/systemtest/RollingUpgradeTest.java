@@ -55,7 +55,9 @@ class RollingUpgradeTest {
 
             restart(3, current, work);
             assertThat(featureLevels()).isEmpty();
-            assertThat(upgradeFeature()).contains("Nodes [1] do not support it");
+            // The tool may choose the old node, which does not serve the API.
+            assertThat(upgradeFeature())
+                    .containsAnyOf("Nodes [1] do not support it", "does not support UPDATE_FEATURES");
 
             cluster.node(1).set("rowlock.feature-upgrade", "manual");
             restart(1, current, work);
