@@ -69,6 +69,7 @@
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>${project.build.directory}/generated-sources/messages</argument>
+                <argument>${project.basedir}/src/main/schemas</argument>
               </arguments>
             </configuration>
           </execution>

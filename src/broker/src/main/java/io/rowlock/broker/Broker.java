@@ -24,6 +24,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.replication.FetcherContext;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.ReplicaFetcherManager;
@@ -144,6 +145,7 @@ public final class Broker {
     private final QuotaManager quotas;
     private final Authenticator authenticator;
     private final Authorizer authorizer;
+    private final PeerRequests peerRequests;
     private volatile @Nullable ElectionTasks electionTasks;
     private volatile @Nullable ReplicaFetcherManager replication;
 
@@ -193,6 +195,7 @@ public final class Broker {
         this.metrics = new ConnectionMetrics(ports.clock());
         this.threads = threads.withReaders(metrics.timed(threads.readers()));
         this.metadata = metadata;
+        this.peerRequests = new PeerRequests(config.nodeId(), metadata::image);
         this.quotas = new QuotaManager(metadata::image, ports.clock());
         this.fetchSessionBytesMax = fetchNotesBytesMax;
         BrokerSettings settings = config.settings();
@@ -273,6 +276,7 @@ public final class Broker {
      */
     public void startReplication(
             PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers, CompletionStage<Void> reached) {
+        peerRequests.start(network);
         FetcherContext fetcherContext = new FetcherContext(
                 config.nodeId(),
                 brokerEpoch,
@@ -483,6 +487,7 @@ public final class Broker {
                         liveSettings,
                         partitionServices,
                         groups,
+                        peerRequests,
                         metadata::image,
                         this::shouldDisconnectClients,
                         this::awaitServed,
@@ -501,6 +506,7 @@ public final class Broker {
             tasks.stop();
         }
         groups.close();
+        peerRequests.close();
         ReplicaFetcherManager following = replication;
         if (following != null) {
             following.stop();

@@ -9,6 +9,7 @@ import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
+import io.rowlock.broker.api.PeerServiceHandler;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.acl.AclApis;
 import io.rowlock.broker.api.audit.AdminChanges;
@@ -73,6 +74,7 @@ import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
+import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.sasl.Authenticator;
@@ -97,6 +99,7 @@ final class ServedApis {
     private final PartitionServices partitionServices;
     private final ReplicaManager partitions;
     private final GroupCoordinator groups;
+    private final PeerRequests peerRequests;
     private final Supplier<MetadataImage> image;
     private final BooleanSupplier shouldDisconnectClients;
     private final ServedTopics served;
@@ -118,6 +121,7 @@ final class ServedApis {
             DynamicBrokerSettings liveSettings,
             PartitionServices partitionServices,
             GroupCoordinator groups,
+            PeerRequests peerRequests,
             Supplier<MetadataImage> image,
             BooleanSupplier shouldDisconnectClients,
             ServedTopics served,
@@ -131,6 +135,7 @@ final class ServedApis {
         this.partitionServices = partitionServices;
         this.partitions = partitionServices.partitions();
         this.groups = groups;
+        this.peerRequests = peerRequests;
         this.image = image;
         this.shouldDisconnectClients = shouldDisconnectClients;
         this.served = served;
@@ -147,6 +152,10 @@ final class ServedApis {
         serveGroups();
         serveReplicas();
         serveFollowers();
+        peerRequests
+                .services()
+                .forEach((key, service) -> apis.serve(
+                        key, AuthorizationRule.peersOnly(), new PeerServiceHandler(service), ListenerKind.PEER));
         SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
         QuotaApis.register(apis, image, stores.metadata(), new MetadataUpdates(this::applied));
         return apis.build(clusterId, config.nodeId(), image, authorizer);

@@ -91,6 +91,7 @@ class ArchitectureTest {
                     "io.rowlock.broker.replication..",
                     "io.rowlock.broker.group..",
                     "io.rowlock.broker.transaction..",
+                    "io.rowlock.broker.peer..",
                     "io.rowlock.broker.security..")
             .layer("partition")
             .definedBy("io.rowlock.broker.partition..")

@@ -15,7 +15,7 @@ class HeadersTest {
 
     @Test
     void requestHeadersAreKafkas() {
-        for (ApiKey api : ApiKey.values()) {
+        for (ApiKey api : MessageKind.kafkaApis()) {
             for (short v = api.lowestVersion(); v <= api.highestVersion(); v++) {
                 for (String clientId : new String[] {"a client ü", "", null}) {
                     MessageWriter out = new MessageWriter(UnpooledByteBufAllocator.DEFAULT);
@@ -39,7 +39,7 @@ class HeadersTest {
 
     @Test
     void responseHeadersAreKafkas() {
-        for (ApiKey api : ApiKey.values()) {
+        for (ApiKey api : MessageKind.kafkaApis()) {
             for (short v = api.lowestVersion(); v <= api.highestVersion(); v++) {
                 assertThat(api.responseHeaderVersion(v))
                         .as("%s %d", api, v)

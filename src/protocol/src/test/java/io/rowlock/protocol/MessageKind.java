@@ -23,7 +23,17 @@ import org.apache.kafka.common.protocol.types.Schema;
 /** One of our message classes next to Kafka's own of the same schema. */
 record MessageKind(Class<? extends ApiMessage> ours, Class<? extends Message> kafkas) {
 
-    /** All messages that were generated. */
+    /** The APIs that Kafka has too. */
+    static List<ApiKey> kafkaApis() {
+        return Stream.of(ApiKey.values()).filter(api -> !api.isPeerOnly()).toList();
+    }
+
+    private static boolean isPeerOnly(String file) {
+        return Stream.of(ApiKey.values())
+                .anyMatch(api -> api.isPeerOnly() && file.matches(api.apiName() + "(Request|Response).class"));
+    }
+
+    /** All messages that were generated from Kafka's schemas. */
     static List<MessageKind> all() {
         try {
             Path root = Path.of(ApiKey.class
@@ -34,6 +44,7 @@ record MessageKind(Class<? extends ApiMessage> ours, Class<? extends Message> ka
             try (Stream<Path> files = Files.list(root.resolve("io/rowlock/protocol/message"))) {
                 return files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".class") && !name.contains("$") && !name.contains("-"))
+                        .filter(name -> !isPeerOnly(name))
                         .map(name -> of(name.substring(0, name.length() - ".class".length())))
                         .sorted((a, b) -> a.name().compareTo(b.name()))
                         .toList();

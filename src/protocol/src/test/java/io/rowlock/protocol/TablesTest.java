@@ -18,7 +18,7 @@ class TablesTest {
 
     @Test
     void apisAreKafkas() {
-        for (ApiKey api : ApiKey.values()) {
+        for (ApiKey api : MessageKind.kafkaApis()) {
             ApiKeys kafkas = ApiKeys.forId(api.id());
             assertThat(api.name()).isEqualTo(kafkas.name());
             assertThat(api.apiName()).isEqualTo(kafkas.name);
@@ -36,7 +36,7 @@ class TablesTest {
                 assertThat(api.responseHeaderVersion(v)).as(api.name()).isEqualTo(kafkas.responseHeaderVersion(v));
             }
         }
-        assertThat(ApiKey.values())
+        assertThat(MessageKind.kafkaApis())
                 .hasSameSizeAs(Arrays.stream(ApiMessageType.values())
                         .filter(type -> type.lowestSupportedVersion() <= type.highestSupportedVersion(true))
                         .toList());

@@ -53,10 +53,11 @@ final class ApiKeyEnum {
                 "response",
                 requests.stream().map(this::responseTo).toList()));
         type.addType(TypeSpec.enumBuilder(LISTENER)
-                .addJavadoc("The kinds of listener that Kafka serves an API on.\n")
+                .addJavadoc("The kinds of listener that serve an API. PEER marks Rowlock's own APIs between nodes.\n")
                 .addModifiers(Modifier.PUBLIC)
                 .addEnumConstant("BROKER")
                 .addEnumConstant("CONTROLLER")
+                .addEnumConstant("PEER")
                 .build());
         return JavaFile.builder(Names.PROTOCOL, type.build())
                 .indent("    ")

@@ -25,6 +25,12 @@ final class ApiKeyMethods {
                 "highestVersion",
                 "The highest version, unstable or not, that can be read and written."));
         type.addMethod(getter(listeners, "listeners", "The listeners on which Kafka serves the API."));
+        type.addMethod(MethodSpec.methodBuilder("isPeerOnly")
+                .addJavadoc("Whether this is one of Rowlock's own APIs between nodes, which Kafka does not have.\n")
+                .addModifiers(Modifier.PUBLIC)
+                .returns(TypeName.BOOLEAN)
+                .addStatement("return listeners.contains(Listener.PEER)")
+                .build());
         type.addMethod(hasVersion());
         type.addMethod(header(
                 "requestHeaderVersion",

@@ -6,19 +6,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Generates the protocol's source into the folder that is the only argument. */
+/** Generates the protocol's source. The arguments are the output folder and the folder with the schemas of the peer APIs. */
 public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws IOException {
-        if (arguments.length != 1) {
-            throw new IllegalArgumentException("the only argument is the folder to write to");
+        if (arguments.length != 2) {
+            throw new IllegalArgumentException("the arguments are the output folder and the folder of peer schemas");
         }
-        new SourceFolder(Path.of(arguments[0])).sync(files());
+        new SourceFolder(Path.of(arguments[0])).sync(files(Path.of(arguments[1])));
     }
 
-    static List<JavaFile> files() throws IOException {
-        List<MessageSchema> messages = SchemaSource.messages();
+    static List<JavaFile> files(Path peerSchemas) throws IOException {
+        List<MessageSchema> messages = new ArrayList<>(SchemaSource.messages());
+        messages.addAll(SchemaSource.messagesIn(peerSchemas));
         List<JavaFile> files = new ArrayList<>();
         for (MessageSchema message : messages) {
             files.add(new MessageClass(message).file());

@@ -5,17 +5,19 @@ import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The schema files inside the {@code kafka-clients} jar on the class path. */
+/** Reads schema files: Kafka's from the {@code kafka-clients} jar on the class path, and Rowlock's own from a folder. */
 final class SchemaSource {
     private static final String FOLDER = "common/message/";
 
@@ -38,6 +40,19 @@ final class SchemaSource {
             throw new SchemaException("no schemas under " + FOLDER + " in the kafka-clients jar");
         }
         messages.sort(Comparator.comparing(MessageSchema::name));
+        return messages;
+    }
+
+    /** The messages of the JSON files in {@code folder}, by file name. */
+    static List<MessageSchema> messagesIn(Path folder) throws IOException {
+        List<MessageSchema> messages = new ArrayList<>();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".json"))
+                    .sorted()
+                    .toList()) {
+                read(file.toString(), Files.readString(file)).ifPresent(messages::add);
+            }
+        }
         return messages;
     }
 

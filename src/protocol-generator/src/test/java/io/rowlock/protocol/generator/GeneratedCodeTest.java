@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.palantir.javapoet.JavaFile;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,8 +133,12 @@ class GeneratedCodeTest {
 
     @Test
     void generationIsDeterministic() throws Exception {
-        List<String> once = Main.files().stream().map(JavaFile::toString).toList();
-        List<String> again = Main.files().stream().map(JavaFile::toString).toList();
+        List<String> once = Main.files(Path.of("../protocol/src/main/schemas")).stream()
+                .map(JavaFile::toString)
+                .toList();
+        List<String> again = Main.files(Path.of("../protocol/src/main/schemas")).stream()
+                .map(JavaFile::toString)
+                .toList();
         assertThat(once).isEqualTo(again).hasSizeGreaterThan(190);
         assertThat(once).allSatisfy(source -> assertThat(source).contains("@Generated(\"io.rowlock"));
     }
