@@ -34,15 +34,22 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Compares TLS with Kafka's, a user under 10,000 ACLs with a super user, and a client's rate with its quota. Neither broker syncs. */
+/** Measures the costs of TLS, of ACLs and of security that is turned off, and the accuracy of a quota. No broker syncs. */
 public final class SecurityBenchmark {
 
-    public static final String USAGE =
-            "security          measures CPU time under TLS and with 10,000 ACLs, and the accuracy of a quota\n";
+    public static final String USAGE = """
+            security tls      compares CPU time under TLS with Kafka's
+            security acls     measures CPU time with 10,000 ACLs, and the accuracy of a quota
+            security plaintext JAR  compares CPU time without security with that of another Rowlock node
+            """;
 
     private static final int RECORDS = 400_000;
-    private static final int RUNS = 5;
-    private static final int WARM_UP_RUNS = 2;
+
+    /** How often the records are consumed. One read takes too few of the 10 ms ticks in which CPU time is counted. */
+    private static final int READS = 4;
+
+    private static final int RUNS = 9;
+    private static final int WARM_UP_RUNS = 4;
     private static final int ACLS = 10_000;
     private static final int QUOTA_BYTES_PER_SECOND = 2_000_000;
     private static final int QUOTA_RECORDS = 40_000;
@@ -54,11 +61,20 @@ public final class SecurityBenchmark {
     private SecurityBenchmark() {}
 
     public static void run(String... arguments) throws IOException {
-        if (arguments.length > 0) {
-            throw new UsageException("security takes no arguments");
-        }
+        List<String> words = List.of(arguments);
+        SecurityBenchmark benchmark = new SecurityBenchmark();
+        ServerProcess.deleteTree(benchmark.home);
+        Files.createDirectories(benchmark.home);
         try {
-            new SecurityBenchmark().measure();
+            if (words.equals(List.of("tls"))) {
+                benchmark.measureTls();
+            } else if (words.equals(List.of("acls"))) {
+                benchmark.measureAclsAndQuota();
+            } else if (words.size() == 2 && words.get(0).equals("plaintext")) {
+                benchmark.measurePlaintext(Path.of(words.get(1)).toAbsolutePath());
+            } else {
+                throw new UsageException("security takes tls, acls, or plaintext and the jar of a node");
+            }
         } catch (ExecutionException e) {
             throw new IllegalStateException("An admin request failed", e.getCause());
         } catch (InterruptedException e) {
@@ -67,14 +83,11 @@ public final class SecurityBenchmark {
         }
     }
 
-    private void measure() throws IOException, ExecutionException, InterruptedException {
-        ServerProcess.deleteTree(home);
-        Files.createDirectories(home);
+    private void measureTls() throws ExecutionException, InterruptedException {
         createKey();
         int tlsPort = FreePorts.take();
-        int saslPort = FreePorts.take();
         int kafkaPort = FreePorts.take();
-        try (ServerProcess rowlock = rowlock(tlsPort, saslPort);
+        try (ServerProcess rowlock = rowlock("rowlock", tlsListener(tlsPort));
                 ServerProcess kafka = kafka(kafkaPort)) {
             rowlock.start();
             kafka.start();
@@ -82,6 +95,26 @@ public final class SecurityBenchmark {
                     "TLS, Rowlock to Kafka",
                     new Transfers(rowlock, tls(tlsPort)),
                     new Transfers(kafka, tls(kafkaPort)));
+        }
+    }
+
+    private void measurePlaintext(Path otherJar) throws ExecutionException, InterruptedException {
+        try (RowlockProcess current = rowlock("current", Map.of());
+                RowlockProcess other = rowlock("other", Map.of())) {
+            other.useJar(otherJar);
+            current.start();
+            other.start();
+            compare(
+                    "Plaintext, this node to the other",
+                    new Transfers(current, Map.of("bootstrap.servers", current.bootstrap())),
+                    new Transfers(other, Map.of("bootstrap.servers", other.bootstrap())));
+        }
+    }
+
+    private void measureAclsAndQuota() throws ExecutionException, InterruptedException {
+        int saslPort = FreePorts.take();
+        try (ServerProcess rowlock = rowlock("rowlock", saslListener(saslPort))) {
+            rowlock.start();
             createUserWithAclsAndQuota(rowlock);
             compare(
                     "10,000 ACLs to a super user",
@@ -89,7 +122,7 @@ public final class SecurityBenchmark {
                     new Transfers(rowlock, sasl(saslPort, "admin")));
             Transfers.Costs limited = new Transfers(
                             rowlock, Map.of("bootstrap.servers", rowlock.bootstrap(), "client.id", "limited"))
-                    .run(QUOTA_RECORDS);
+                    .run(QUOTA_RECORDS, 1);
             System.out.printf(
                     Locale.ROOT,
                     "Quota of %.2f MB/s: produced %.2f MB/s, consumed %.2f MB/s%n",
@@ -104,8 +137,8 @@ public final class SecurityBenchmark {
         List<Transfers.Costs> ones = new ArrayList<>();
         List<Transfers.Costs> others = new ArrayList<>();
         for (int run = 0; run < WARM_UP_RUNS + RUNS; run++) {
-            ones.add(one.run(RECORDS));
-            others.add(other.run(RECORDS));
+            ones.add(one.run(RECORDS, READS));
+            others.add(other.run(RECORDS, READS));
         }
         print(title + ", produce", cpu(ones, Transfers.Costs::produce), cpu(others, Transfers.Costs::produce));
         print(title + ", consume", cpu(ones, Transfers.Costs::consume), cpu(others, Transfers.Costs::consume));
@@ -147,22 +180,33 @@ public final class SecurityBenchmark {
                 .expectSuccess();
     }
 
-    private ServerProcess rowlock(int tlsPort, int saslPort) {
-        return RowlockProcess.in(
-                home.resolve("rowlock"),
-                LaunchMode.SAME_HEAP.heap(),
-                Map.ofEntries(
-                        Map.entry("rowlock.log.durability", "replicated"),
-                        Map.entry("rowlock.listeners.tls.port", Integer.toString(tlsPort)),
-                        Map.entry("rowlock.listeners.tls.protocol", "SSL"),
-                        Map.entry("rowlock.listeners.tls.tls-configuration-name", "bench"),
-                        Map.entry("quarkus.tls.bench.key-store.p12.path", keyStore),
-                        Map.entry("quarkus.tls.bench.key-store.p12.password", password),
-                        Map.entry("rowlock.listeners.sasl.port", Integer.toString(saslPort)),
-                        Map.entry("rowlock.listeners.sasl.protocol", "SASL_PLAINTEXT"),
-                        Map.entry("rowlock.security.admin.username", "admin"),
-                        Map.entry("rowlock.security.admin.password", password),
-                        Map.entry("rowlock.broker.super.users", "User:ANONYMOUS")));
+    private RowlockProcess rowlock(String name, Map<String, String> settings) {
+        RowlockProcess node = RowlockProcess.in(home.resolve(name), LaunchMode.SAME_HEAP.heap(), settings);
+        node.set("rowlock.log.durability", "replicated");
+        return node;
+    }
+
+    private Map<String, String> tlsListener(int port) {
+        return Map.of(
+                "rowlock.listeners.tls.port",
+                Integer.toString(port),
+                "rowlock.listeners.tls.protocol",
+                "SSL",
+                "rowlock.listeners.tls.tls-configuration-name",
+                "bench",
+                "quarkus.tls.bench.key-store.p12.path",
+                keyStore,
+                "quarkus.tls.bench.key-store.p12.password",
+                password);
+    }
+
+    private Map<String, String> saslListener(int port) {
+        return Map.of(
+                "rowlock.listeners.sasl.port", Integer.toString(port),
+                "rowlock.listeners.sasl.protocol", "SASL_PLAINTEXT",
+                "rowlock.security.admin.username", "admin",
+                "rowlock.security.admin.password", password,
+                "rowlock.broker.super.users", "User:ANONYMOUS");
     }
 
     private ServerProcess kafka(int tlsPort) {

@@ -34,14 +34,15 @@ record Transfers(ServerProcess broker, Map<String, Object> client) {
 
     record Costs(Cost produce, Cost consume) {}
 
-    Costs run(int records) throws ExecutionException, InterruptedException {
+    Costs run(int records, int reads) throws ExecutionException, InterruptedException {
         String topic = TOPIC_PREFIX + UUID.randomUUID();
         try (Admin admin = Admin.create(client)) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("file.delete.delay.ms", "0"))))
                     .all()
                     .get();
             Costs costs = new Costs(
-                    measure(records, () -> produce(topic, records)), measure(records, () -> consume(topic, records)));
+                    measure(records, () -> produce(topic, records)),
+                    measure(reads * records, () -> consume(topic, records, reads)));
             admin.deleteTopics(List.of(topic)).all().get();
             return costs;
         }
@@ -71,13 +72,15 @@ record Transfers(ServerProcess broker, Map<String, Object> client) {
         }
     }
 
-    private void consume(String topic, int records) {
+    private void consume(String topic, int records, int reads) {
         try (var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TopicPartition partition = new TopicPartition(topic, 0);
             consumer.assign(List.of(partition));
-            consumer.seek(partition, 0);
-            for (int read = 0; read < records; ) {
-                read += consumer.poll(Duration.ofSeconds(1)).count();
+            for (int pass = 0; pass < reads; pass++) {
+                consumer.seek(partition, 0);
+                for (int read = 0; read < records; ) {
+                    read += consumer.poll(Duration.ofSeconds(1)).count();
+                }
             }
         }
     }
