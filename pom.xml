@@ -19,6 +19,7 @@
     <module>src/net</module>
     <module>src/log</module>
     <module>src/broker</module>
+    <module>src/sql</module>
     <module>src/embedded</module>
     <module>src/client</module>
     <module>src/connector</module>
@@ -134,6 +135,11 @@
         <artifactId>rowlock-broker</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-sql</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>

@@ -19,6 +19,10 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-broker</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-sql</artifactId>
+    </dependency>
     <!-- For the extension alone: whoever uses that has JUnit, in whatever version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

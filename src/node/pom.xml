@@ -19,6 +19,10 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-broker</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-sql</artifactId>
+    </dependency>
     <!-- For OAUTHBEARER; optional in the broker. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

@@ -37,7 +37,7 @@ class ArchitectureTest {
     private static final String[] ADAPTERS = {"io.rowlock.ports..", "io.rowlock.node.postgres.."};
 
     @ArchTest
-    static final ArchRule onlyTheNodeUsesQuarkusAndSql = noClasses()
+    static final ArchRule onlyTheNodeUsesQuarkus = noClasses()
             .that()
             .resideOutsideOfPackages(NODE)
             .should()
@@ -47,12 +47,18 @@ class ArchitectureTest {
                     "io.agroal..",
                     "io.smallrye.config..",
                     "jakarta..",
-                    "java.sql..",
-                    "javax.sql..",
                     "org.hibernate..",
-                    "org.flywaydb..",
-                    "org.postgresql..")
-            .because("the engine runs in simulations and inside other processes, which have neither");
+                    "org.flywaydb..")
+            .because("the engine runs in simulations and inside other processes, which do not have it");
+
+    @ArchTest
+    static final ArchRule onlyTheNodeAndTheSqlModuleUseJdbc = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.rowlock.node..", "io.rowlock.sql..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("java.sql..", "javax.sql..", "org.postgresql..")
+            .because("the engine runs in simulations, which have no database");
 
     @ArchTest
     static final ArchRule onlyTestsUseKafkasClasses = noClasses()

@@ -2,8 +2,10 @@ package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.node.database.DirectConnections;
+import io.rowlock.sql.InstallScript;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -77,6 +79,7 @@ final class SchemaMigration {
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .dataSource(dataSource)
+                .placeholders(Map.of("outbox-1", InstallScript.part("outbox-1")))
                 .lockRetryCount(-1)
                 .callbacks(announcement);
     }

@@ -1,0 +1,48 @@
+package io.rowlock.sql;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * The idempotent script that installs Rowlock's functions in an application's database. It consists of versioned parts. A released
+ * part is never edited, because it has also run as a migration: add a part instead.
+ */
+public final class InstallScript {
+    private static final List<String> PARTS = List.of("schema", "outbox-1");
+
+    /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
+    private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;
+
+    private InstallScript() {}
+
+    /** The whole script. It has no transaction control and no commands of psql, so a migration tool can run it. */
+    public static String text() {
+        return PARTS.stream().map(InstallScript::part).collect(Collectors.joining("\n"));
+    }
+
+    /** One part, such as {@code outbox-1}. */
+    public static String part(String name) {
+        try (InputStream in = InstallScript.class.getResourceAsStream(name + ".sql")) {
+            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs the script atomically. Without auto-commit it joins the connection's transaction, which the caller commits. */
+    public static void install(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            // The statements of one call form one transaction.
+            statement.execute("SELECT pg_advisory_xact_lock(" + ADVISORY_LOCK + ");\n" + text());
+        }
+    }
+}
