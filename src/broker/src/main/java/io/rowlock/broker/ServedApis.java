@@ -74,6 +74,7 @@ import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
+import io.rowlock.broker.partition.transaction.TransactionVerifier;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.acl.Authorizer;
@@ -82,7 +83,9 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -187,8 +190,13 @@ final class ServedApis {
         BatchValidationPool validationPool = new BatchValidationPool(threads.validators(), ports.clock());
         LeaderHints hints = new LeaderHints(image);
         ReplicationCheck followers = new ReplicationCheck(image);
-        ProduceHandler produce =
-                new ProduceHandler(partitions, ports.clock(), validationPool, settings.validatesEveryRecord());
+        ProduceHandler produce = new ProduceHandler(
+                partitions,
+                ports.clock(),
+                validationPool,
+                settings.validatesEveryRecord(),
+                (id, producerId, epoch, partition, add) -> CompletableFuture.completedFuture(
+                        new TransactionVerifier.Result(ErrorCode.INVALID_TXN_STATE, -1)));
         serveClientApi(
                 ApiKey.PRODUCE,
                 RecordAuthorization.produce(image),

@@ -79,8 +79,9 @@ class ProduceTest extends OnOneBroker {
                         id, Unpooled.wrappedBuffer(batch(10).build(), batch(10).build())),
                 ErrorCode.INVALID_RECORD);
         assertRefused(
-                toProduce(id, 0, -1, batch(10).producer(1, (short) 0, 0).transactional()), ErrorCode.INVALID_TXN_STATE);
-        assertRefused(toProduce(id, 0, -1, batch(10)).setTransactionalId("t"), ErrorCode.INVALID_TXN_STATE);
+                toProduce(id, 0, -1, batch(10).producer(1, (short) 0, 0).transactional()),
+                ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+
         assertRefused(toProduce(id, 0, 2, batch(10)), ErrorCode.INVALID_REQUIRED_ACKS);
         assertRefused(toProduce(id, 0, -2, batch(10)), ErrorCode.INVALID_REQUIRED_ACKS);
         int overhead = batch(900).build().readableBytes() - 900;

@@ -7,6 +7,7 @@ import io.rowlock.log.StageResult.Staged;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.producer.ProducerState;
 import io.rowlock.log.segment.ActiveSegment;
+import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.ports.DiskFullException;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
@@ -152,7 +153,10 @@ final class LogAppender {
         }
         staged.add(contents.active(), batch.buffer());
         contents.active().add(batch, config.indexIntervalBytes());
-        producers.append(batch, now);
+        AbortedTransaction aborted = producers.append(batch, now);
+        if (aborted != null) {
+            contents.active().addAborted(aborted);
+        }
         if (batch.partitionLeaderEpoch() > epochs.latest()) {
             contents.setEpochs(epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset()));
         }

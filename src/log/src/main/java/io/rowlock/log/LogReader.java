@@ -10,17 +10,19 @@ import io.rowlock.log.index.OffsetIndex;
 import io.rowlock.log.index.RecentBatches;
 import io.rowlock.log.index.SpilledIndex;
 import io.rowlock.log.segment.SegmentDeletedException;
+import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Locates complete batches in a {@link LogView}. Stateless and thread-safe. */
 public final class LogReader {
 
-    private static final FetchSlice NOTHING = new FetchSlice(FileRecords.empty(), true, 0);
+    private static final FetchSlice NOTHING = new FetchSlice(FileRecords.empty(), true, 0, List.of());
 
     private LogReader() {}
 
@@ -28,7 +30,13 @@ public final class LogReader {
      * Throws {@link SegmentDeletedException} if a segment was deleted after the view was taken. See
      * {@link RetryingLookup}.
      */
-    static ReadResult read(LogView view, long offset, long upperBoundOffset, int maxBytes, boolean atLeastOneBatch)
+    static ReadResult read(
+            LogView view,
+            long offset,
+            long upperBoundOffset,
+            int maxBytes,
+            boolean atLeastOneBatch,
+            boolean withAborted)
             throws IOException {
         if (offset < view.logStartOffset() || offset > view.logEndOffset()) {
             return new OffsetOutOfRange(view.logStartOffset(), view.logEndOffset());
@@ -44,7 +52,7 @@ public final class LogReader {
             }
             FetchSlice slice = null;
             try {
-                slice = readSegment(view, i, offset, upperBound, maxBytes, atLeastOneBatch);
+                slice = readSegment(view, i, offset, upperBound, maxBytes, atLeastOneBatch, withAborted);
             } finally {
                 if (slice == null || slice.records().sizeInBytes() == 0) {
                     file.release();
@@ -62,7 +70,13 @@ public final class LogReader {
      * over the caller's reference on the file.
      */
     private static @Nullable FetchSlice readSegment(
-            LogView view, int i, long offset, long upperBound, int maxBytes, boolean atLeastOneBatch)
+            LogView view,
+            int i,
+            long offset,
+            long upperBound,
+            int maxBytes,
+            boolean atLeastOneBatch,
+            boolean withAborted)
             throws IOException {
         try (Lookup lookup = new Lookup(view, i)) {
             int size = view.segmentSizeInBytes(i);
@@ -78,10 +92,15 @@ public final class LogReader {
             long available =
                     upperBound > view.segmentEndOffset(i) ? FetchSlice.ENOUGH : Math.min(readable - start, maxBytes);
             if (limit <= start) {
-                return new FetchSlice(FileRecords.empty(), true, available);
+                return new FetchSlice(FileRecords.empty(), true, available, List.of());
             }
             boolean hot = i == view.closedSegments().length && start >= view.hotFrom();
-            return new FetchSlice(new FileRecords(view.segmentFile(i), start, limit - start), hot, available);
+            List<AbortedTransaction> aborted = List.of();
+            if (withAborted && AbortedTransactionSearch.mayFindAny(view, offset)) {
+                long end = limit == readable ? Math.min(upperBound, view.segmentEndOffset(i)) : lookup.offsetAt(limit);
+                aborted = AbortedTransactionSearch.overlapping(view, offset, end);
+            }
+            return new FetchSlice(new FileRecords(view.segmentFile(i), start, limit - start), hot, available, aborted);
         }
     }
 
@@ -171,6 +190,14 @@ public final class LogReader {
             BatchScanner scanner = scanFrom(position, RecordBatch.HEADER_BYTES);
             scanner.expectOffsetsFrom(baseOffset);
             return scanner.next() && scanner.batch().lastOffset() < view.segmentEndOffset(segment);
+        }
+
+        /** The base offset of the batch at {@code position}. */
+        private long offsetAt(int position) throws IOException {
+            BatchScanner scanner = scanFrom(position, RecordBatch.HEADER_BYTES);
+            scanner.next();
+            requireNoProblem(scanner);
+            return scanner.batch().baseOffset();
         }
 
         /** Reads the index file only if the in-memory entries do not cover the offset. */

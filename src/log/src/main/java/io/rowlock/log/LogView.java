@@ -15,6 +15,7 @@ import io.rowlock.log.retention.RetentionPolicy;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.MaxTimestampScan;
 import io.rowlock.log.segment.Segment;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class LogView implements RetentionPolicy.Segments {
     private final OffsetIndexEntries.Snapshot index;
     private final TimeIndexEntries.Snapshot times;
     private final RecentBatches.Snapshot recent;
+    private final TransactionIndexEntries aborted;
     private final long activeMaxTimestamp;
     private final long activeMaxTimestampOffset;
 
@@ -54,6 +56,7 @@ public final class LogView implements RetentionPolicy.Segments {
         this.index = active.index().snapshot();
         this.times = active.timeIndex().snapshot();
         this.recent = active.recent().snapshot();
+        this.aborted = active.transactionIndex();
         this.activeMaxTimestamp = active.maxTimestamp();
         this.activeMaxTimestampOffset = active.maxTimestampOffset();
     }
@@ -196,6 +199,10 @@ public final class LogView implements RetentionPolicy.Segments {
 
     TimeIndex activeTimeIndex() {
         return times;
+    }
+
+    TransactionIndexEntries activeTransactionIndex() {
+        return aborted;
     }
 
     RecentBatches.Snapshot recent() {

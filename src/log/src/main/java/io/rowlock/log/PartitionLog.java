@@ -10,6 +10,7 @@ import io.rowlock.log.producer.ProducerState;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.producer.ProducerStateStore;
 import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.recovery.TransactionIndexRecovery;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.ports.Disk;
@@ -95,6 +96,9 @@ public final class PartitionLog {
         boolean snapshotsDeleted = log.producerStore.load(
                 log.view(), log.producers, environment.clock().wallMillis());
         log.producerStore.deleteStraySnapshots(log.view());
+        new TransactionIndexRecovery(disk, directory, context, log.producerStore, producerConfig)
+                .run(log.view(), recovered);
+        log.contents.publish(log.view().closedSegments());
         if (snapshotsDeleted) {
             // The deleted snapshots must not reappear after the log has grown past their offsets again.
             disk.syncDirectory(directory);
@@ -287,8 +291,28 @@ public final class PartitionLog {
      */
     public ReadResult read(LogView from, long offset, long upperBoundOffset, int maxBytes, boolean atLeastOneBatch)
             throws IOException {
-        return Objects.requireNonNull(
-                lookup.find(from, each -> LogReader.read(each, offset, upperBoundOffset, maxBytes, atLeastOneBatch)));
+        return Objects.requireNonNull(lookup.find(
+                from, each -> LogReader.read(each, offset, upperBoundOffset, maxBytes, atLeastOneBatch, false)));
+    }
+
+    /**
+     * Like {@link #read}, and includes the aborted transactions among the records. Both come from the same view, because
+     * compaction removes an index entry after its records.
+     */
+    public ReadResult readCommitted(
+            LogView from, long offset, long lastStableOffset, int maxBytes, boolean atLeastOneBatch)
+            throws IOException {
+        return Objects.requireNonNull(lookup.find(
+                from, each -> LogReader.read(each, offset, lastStableOffset, maxBytes, atLeastOneBatch, true)));
+    }
+
+    /**
+     * The offset below which every transaction has a marker below {@code highWatermark}. An open transaction holds it no
+     * lower than the log start offset. The high watermark may decrease only with a truncation.
+     */
+    public long lastStableOffset(long highWatermark) {
+        producers.onHighWatermark(highWatermark);
+        return Math.min(highWatermark, Math.max(producers.firstUnstableOffset(), contents.logStartOffset()));
     }
 
     /**
@@ -400,7 +424,7 @@ public final class PartitionLog {
                 view(),
                 appender.config(),
                 producers.lastBatches(),
-                producers.firstUnstableOffset(),
+                producers.firstOpenOffset(),
                 mayRemoveTombstones);
     }
 
@@ -479,6 +503,16 @@ public final class PartitionLog {
     /** The producers in the producer state. */
     public List<ActiveProducer> activeProducers() {
         return producers.active();
+    }
+
+    /** The state of one producer, including staged batches, or null if it is unknown. */
+    public @Nullable ActiveProducer activeProducer(long producerId) {
+        return producers.active(producerId);
+    }
+
+    /** The producers that have an open transaction, by its first offset. */
+    public List<ActiveProducer> openTransactions() {
+        return producers.withOpenTransaction();
     }
 
     /** The number of producers in the producer state. */

@@ -1,6 +1,8 @@
 package io.rowlock.log;
 
 import io.rowlock.log.file.FileRecords;
+import io.rowlock.log.transaction.AbortedTransaction;
+import java.util.List;
 
 /** The result of a log read. */
 public sealed interface ReadResult {
@@ -13,8 +15,10 @@ public sealed interface ReadResult {
      * @param available the bytes that count towards {@code fetch.min.bytes}: the readable bytes up to the size limit,
      *     ignoring batch boundaries. {@link #ENOUGH} if the log continues in a later segment, because waiting would add
      *     nothing
+     * @param aborted the aborted transactions that overlap the records; empty unless the read asked for them
      */
-    record FetchSlice(FileRecords records, boolean hot, long available) implements ReadResult {
+    record FetchSlice(FileRecords records, boolean hot, long available, List<AbortedTransaction> aborted)
+            implements ReadResult {
 
         public static final long ENOUGH = Integer.MAX_VALUE;
     }

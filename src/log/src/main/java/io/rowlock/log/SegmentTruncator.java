@@ -6,6 +6,7 @@ import io.rowlock.log.recovery.LogRecovery;
 import io.rowlock.log.recovery.SegmentLoader;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.IOException;
@@ -108,6 +109,7 @@ final class SegmentTruncator {
     }
 
     Result truncate(LogView view, TruncationPoint at) throws IOException {
+        TransactionIndexEntries aborted = AbortedTransactionSearch.entriesBelow(view, at.segment, at.offset);
         deleteFrom(view, at.segment + 1);
         SegmentFile file = view.segmentFile(at.segment);
         file.markTruncatedAt(at.position);
@@ -122,6 +124,7 @@ final class SegmentTruncator {
             throw new CorruptLogException(file.path(), loaded.segment().size(), loaded.problem());
         }
         loaded.segment().createFilesIgnoringDiskFull();
+        loaded.segment().restoreTransactionIndex(aborted);
         loaded.segment().syncIndexes();
         loaded.segment().markRecovered();
         // In an offset gap the log ends below the requested offset. Report the real end, or recovery would see data

@@ -80,9 +80,9 @@ final class FollowerRole implements Role {
     }
 
     private void publishView(long highWatermark, boolean leaderOffsets) {
-        PartitionView next =
-                new PartitionView(Status.FOLLOWING, leader, epoch, 0, log.snapshot(), highWatermark, highWatermark);
-        if (leaderOffsets || highWatermark != published.get().highWatermark()) {
+        PartitionView next = new PartitionView(
+                Status.FOLLOWING, leader, epoch, 0, log.snapshot(), highWatermark, log.lastStableOffset(highWatermark));
+        if (leaderOffsets || !next.hasSameVisibleOffsets(published.get())) {
             published.publish(partition, next);
         } else {
             published.publishToFollowers(partition, next);

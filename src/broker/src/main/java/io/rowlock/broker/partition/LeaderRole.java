@@ -11,6 +11,7 @@ import io.rowlock.broker.partition.isr.FollowerStates;
 import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.isr.IsrState;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.partition.transaction.OpenTransaction;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
@@ -41,6 +42,11 @@ final class LeaderRole implements Role {
     private final IsrState isr;
     private final FollowerStates followers;
     private final PendingDeleteRecords pendingDeletes = new PendingDeleteRecords();
+    private final long sinceNanos;
+
+    /** Null until the first transactional batch or marker. */
+    private @Nullable LeaderTransactions transactions;
+
     private PartitionInfo assignment;
     /** The topic's current {@code min.insync.replicas}, limited by {@link #minIsr(PartitionInfo, int)}. */
     private int minIsr;
@@ -75,7 +81,8 @@ final class LeaderRole implements Role {
         this.brokerEpoch = brokerEpoch;
         this.epochStartOffset = epochStartOffset;
         this.isr = new IsrState(info.partitionEpoch(), info.inSyncReplicas());
-        this.followers = new FollowerStates(partition.owner().nowNanos());
+        this.sinceNanos = partition.owner().nowNanos();
+        this.followers = new FollowerStates(sinceNanos);
         this.assignment = info;
         this.minIsr = minIsr(info, minInSyncReplicas);
         this.committedMinIsr = info.elr().minIsr();
@@ -126,7 +133,7 @@ final class LeaderRole implements Role {
         int bytes = append.records().readableBytes();
         String noSpaceMessage = log.reserveSpace(bytes);
         StageResult result = noSpaceMessage == null
-                ? log.stage(append.records(), epoch)
+                ? log.stage(append.records(), epoch, append.origin())
                 : findDuplicateOrReject(append.records(), noSpaceMessage);
         if (noSpaceMessage == null && !(result instanceof StageResult.Staged)) {
             log.releaseSpace(bytes);
@@ -145,6 +152,29 @@ final class LeaderRole implements Role {
         }
         appends.addStaged(append);
         return true;
+    }
+
+    LeaderTransactions transactions() {
+        if (transactions == null) {
+            transactions = new LeaderTransactions(partition, log);
+        }
+        return transactions;
+    }
+
+    /** See {@link PendingVerifications#hold}. */
+    boolean holdForVerification(PartitionAppend append) {
+        return (transactions != null || append.transaction() != null)
+                && transactions().verifications().hold(append);
+    }
+
+    List<OpenTransaction> openTransactions() {
+        return log.openTransactions().stream()
+                .map(producer -> new OpenTransaction(
+                        producer.producerId(),
+                        producer.epoch(),
+                        producer.txnFirstOffset(),
+                        transactions().openSinceNanos(producer, sinceNanos)))
+                .toList();
     }
 
     private StageResult findDuplicateOrReject(ByteBuf batch, String reason) {
@@ -206,6 +236,9 @@ final class LeaderRole implements Role {
             return;
         }
         followers.onLeaderAppend(before);
+        if (transactions != null) {
+            transactions.onWritten();
+        }
         appends.onWritten(log.snapshot().startOffset());
         onLogAdvanced();
         if (appends.hasAcksAll()) {
@@ -225,7 +258,7 @@ final class LeaderRole implements Role {
         boolean mayConfirmAlone = mayConfirmAlone();
         long highWatermark = nextHighWatermark(before.highWatermark(), localEnd, mayConfirmAlone);
         PartitionView next = view(written, highWatermark);
-        if (highWatermark == before.highWatermark()) {
+        if (next.hasSameVisibleOffsets(before)) {
             published.publishToFollowers(partition, next);
         } else {
             published.publish(partition, next);
@@ -258,7 +291,13 @@ final class LeaderRole implements Role {
 
     private PartitionView view(LogSnapshot written, long highWatermark) {
         return new PartitionView(
-                Status.LEADING, environment.nodeId(), epoch, epochStartOffset, written, highWatermark, highWatermark);
+                Status.LEADING,
+                environment.nodeId(),
+                epoch,
+                epochStartOffset,
+                written,
+                highWatermark,
+                log.lastStableOffset(highWatermark));
     }
 
     /** Records a follower's fetch offset, which may advance the high watermark or add the follower to the ISR. */
@@ -432,9 +471,10 @@ final class LeaderRole implements Role {
         });
     }
 
-    /** Ends this role because this node also leads the next epoch. Pending appends keep waiting. */
+    /** Ends this role because this node also leads the next epoch. Written appends keep waiting. */
     void endForNextEpoch() {
         ended = true;
+        rejectUnverified(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader epoch changed during the verification");
         pendingDeletes.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
@@ -443,6 +483,13 @@ final class LeaderRole implements Role {
         ended = true;
         published.setInSyncFollowers(Map.of());
         appends.rejectAll(error, reason);
+        rejectUnverified(error, reason);
         pendingDeletes.failAll(error);
+    }
+
+    private void rejectUnverified(ErrorCode error, String reason) {
+        if (transactions != null) {
+            transactions.verifications().rejectAll(error, reason);
+        }
     }
 }

@@ -115,6 +115,11 @@ public final class Partition {
         return followerLog;
     }
 
+    /** The operations that transaction coordinators use. Any thread. */
+    public PartitionTransactions transactions() {
+        return new PartitionTransactions(this);
+    }
+
     public LogMaintenance maintenance() {
         return maintenance;
     }
@@ -217,20 +222,39 @@ public final class Partition {
         return roles.isClosing();
     }
 
-    /** Validates a batch against the log and assigns its offsets. The owner then calls {@link #runQueuedWrite}. */
+    /** Null unless this replica is the leader and accepts appends. */
+    @Nullable
+    LeaderRole writableLeader() {
+        return log.isUsable() ? roles.activeLeader() : null;
+    }
+
+    /** Stages a produced batch, now or after the verification of a transaction. */
     void stage(PartitionAppend append) {
-        LeaderRole leader = roles.activeLeader();
-        if (leader == null || !log.isUsable()) {
-            append.reject(notServingError(), null);
-            return;
-        }
-        if (leader.stage(append) && !writeQueued) {
-            writeQueued = true;
-            owner.writeSoon(this);
+        LeaderRole leader = writableLeader();
+        if (leader == null || !leader.holdForVerification(append)) {
+            stageNow(append);
         }
     }
 
-    private ErrorCode notServingError() {
+    /**
+     * Validates a batch against the log and assigns its offsets. The owner then calls {@link #runQueuedWrite}. Returns
+     * false if the batch was rejected.
+     */
+    boolean stageNow(PartitionAppend append) {
+        LeaderRole leader = writableLeader();
+        if (leader == null) {
+            append.reject(notServingError(), null);
+            return false;
+        }
+        boolean staged = leader.stage(append);
+        if (staged && !writeQueued) {
+            writeQueued = true;
+            owner.writeSoon(this);
+        }
+        return staged;
+    }
+
+    ErrorCode notServingError() {
         if (log.rollingBack()) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }

@@ -2,6 +2,8 @@ package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.partition.transaction.TransactionalWrite;
+import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
 import java.util.function.Consumer;
@@ -21,6 +23,12 @@ public final class PartitionAppend {
     private final short acks;
     private final long deadlineNanos;
     private final Consumer<AppendOutcome> completion;
+    private Object connection = this;
+    private AppendOrigin origin = AppendOrigin.CLIENT;
+
+    /** Null unless the batch is transactional. */
+    private @Nullable TransactionalWrite transaction;
+
     private long baseOffset = -1;
     private long lastOffset = -1;
     private long logAppendTime = -1;
@@ -43,6 +51,34 @@ public final class PartitionAppend {
         this.acks = acks;
         this.deadlineNanos = deadlineNanos;
         this.completion = completion;
+    }
+
+    /**
+     * Describes where the batch came from. Call it before {@link PartitionOwner#append}.
+     *
+     * @param from identifies the connection, whose batches the partition appends in order
+     * @param write null unless the batch is transactional
+     */
+    public void setSource(Object from, @Nullable TransactionalWrite write) {
+        connection = from;
+        transaction = write;
+    }
+
+    Object connection() {
+        return connection;
+    }
+
+    @Nullable
+    TransactionalWrite transaction() {
+        return transaction;
+    }
+
+    void markAsMarker() {
+        origin = AppendOrigin.COORDINATOR;
+    }
+
+    AppendOrigin origin() {
+        return origin;
     }
 
     /** Records this append's stages in the produce latency metrics. Call it before {@link PartitionOwner#append}. */

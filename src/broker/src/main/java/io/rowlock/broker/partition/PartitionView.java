@@ -108,9 +108,14 @@ public record PartitionView(
         return new PartitionView(status, leader, leaderEpoch, epochStartOffset, snapshot, offset, offset);
     }
 
+    boolean hasSameVisibleOffsets(PartitionView other) {
+        return highWatermark == other.highWatermark && lastStableOffset == other.lastStableOffset;
+    }
+
+    /** An open transaction does not hold the last stable offset below a new log start offset. */
     PartitionView with(LogSnapshot newSnapshot) {
-        return new PartitionView(
-                status, leader, leaderEpoch, epochStartOffset, newSnapshot, highWatermark, lastStableOffset);
+        long stable = Math.min(highWatermark, Math.max(lastStableOffset, newSnapshot.startOffset()));
+        return new PartitionView(status, leader, leaderEpoch, epochStartOffset, newSnapshot, highWatermark, stable);
     }
 
     PartitionView with(Status newStatus) {

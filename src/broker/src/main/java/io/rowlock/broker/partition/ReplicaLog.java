@@ -9,8 +9,10 @@ import io.rowlock.log.LogFailedException;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.StageResult;
 import io.rowlock.log.SyncRequest;
+import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -133,6 +135,22 @@ final class ReplicaLog {
         return policy.get().syncBeforeAck() ? requireOpen().durableEndOffset() : endOffset();
     }
 
+    /** See {@link PartitionLog#lastStableOffset}. */
+    long lastStableOffset(long highWatermark) {
+        return requireOpen().lastStableOffset(highWatermark);
+    }
+
+    /** See {@link PartitionLog#activeProducer}. Null also if the log has failed. */
+    @Nullable
+    ActiveProducer activeProducer(long producerId) {
+        return log == null ? null : log.activeProducer(producerId);
+    }
+
+    /** See {@link PartitionLog#openTransactions}. */
+    List<ActiveProducer> openTransactions() {
+        return requireOpen().openTransactions();
+    }
+
     /** Reserves disk space. Returns null on success, otherwise the error message for the producer. */
     @Nullable
     String reserveSpace(int bytes) {
@@ -155,9 +173,9 @@ final class ReplicaLog {
     }
 
     /** See {@link PartitionLog#stage}. After an I/O error it fails the replica and rejects the batch. */
-    StageResult stage(ByteBuf batch, int leaderEpoch) {
+    StageResult stage(ByteBuf batch, int leaderEpoch, AppendOrigin origin) {
         try {
-            return requireOpen().stage(batch, leaderEpoch, AppendOrigin.CLIENT);
+            return requireOpen().stage(batch, leaderEpoch, origin);
         } catch (IOException e) {
             listener.onFailure("cannot append", e);
             return new StageResult.Rejected(ErrorCode.KAFKA_STORAGE_ERROR, "the log is offline");

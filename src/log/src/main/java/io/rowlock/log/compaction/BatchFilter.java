@@ -5,6 +5,7 @@ import io.rowlock.log.producer.ProducerLastBatch;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -41,6 +42,11 @@ public final class BatchFilter {
     private int leaderEpoch = Integer.MIN_VALUE;
     private boolean beginsEpoch;
 
+    /** The producers whose transaction is open in a retained producer snapshot, until their next marker. */
+    private final Set<Long> openInSnapshot = new HashSet<>();
+
+    private boolean endsSnapshotTransaction;
+
     /**
      * @param offsets the last offset of each key below {@code mappedUntil}, which is a batch boundary
      * @param producers the active producers by id
@@ -60,10 +66,16 @@ public final class BatchFilter {
         this.horizonReached = horizonReached;
     }
 
+    /** Announces the open transactions of the producer snapshot that precedes the next batch. */
+    void onSnapshot(List<Long> producersInTransaction) {
+        openInSnapshot.addAll(producersInTransaction);
+    }
+
     /** Decides on the next batch from its header. */
     public Decision decide(RecordBatch batch) {
         beginsEpoch = batch.partitionLeaderEpoch() != leaderEpoch;
         leaderEpoch = batch.partitionLeaderEpoch();
+        endsSnapshotTransaction = batch.isControl() && openInSnapshot.remove(batch.producerId());
         if (batch.isControl()) {
             return decideMarker(batch);
         }
@@ -109,10 +121,11 @@ public final class BatchFilter {
      *
      * <p>The first batch of a leader epoch must be, because followers learn epoch start offsets only from batches. A
      * later start would let a former leader retain divergent records. So must a batch that carries its producer's last
-     * sequence or epoch.
+     * sequence or epoch. So must a marker whose transaction is open in a producer snapshot, because a replay from that
+     * snapshot would never end the transaction.
      */
     public boolean shouldRetainEmptyBatch(RecordBatch batch) {
-        return beginsEpoch || isLastOfProducer(batch);
+        return beginsEpoch || endsSnapshotTransaction || isLastOfProducer(batch);
     }
 
     private boolean isLastOfProducer(RecordBatch batch) {

@@ -7,6 +7,8 @@ import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.index.OffsetIndexEntries;
 import io.rowlock.log.index.TimeIndexEntries;
 import io.rowlock.log.segment.Segment;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
@@ -32,6 +34,7 @@ final class CleanedSegmentWriter implements Closeable {
     private final OffsetIndexEntries index = new OffsetIndexEntries();
     private final TimeIndexEntries times = new TimeIndexEntries();
 
+    private TransactionIndexEntries aborted = TransactionIndexEntries.EMPTY;
     private int size;
     private int bytesSinceIndexEntry;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
@@ -76,6 +79,11 @@ final class CleanedSegmentWriter implements Closeable {
         bytesSinceIndexEntry += batchBytes;
     }
 
+    /** Indexes the transaction whose abort marker was appended last. */
+    void addAborted(AbortedTransaction transaction) {
+        aborted = aborted.append(transaction);
+    }
+
     private void flush() throws IOException {
         file.write(size - buffer.readableBytes(), buffer.nioBuffer());
         buffer.clear();
@@ -95,8 +103,13 @@ final class CleanedSegmentWriter implements Closeable {
         times.appendIfLater(maxTimestamp, maxTimestampOffset);
         writeIndex(LogFiles.index(directory, baseOffset), index.encode(0));
         writeIndex(LogFiles.timeIndex(directory, baseOffset), times.encode(0));
+        Segment segment = Segment.cleaned(environment, directory, baseOffset, size);
+        if (aborted.count() > 0) {
+            writeIndex(LogFiles.transactionIndex(directory, baseOffset), aborted.encode(0));
+            segment.onTransactionIndexFound();
+        }
         disk.syncDirectory(directory);
-        return Segment.cleaned(environment, directory, baseOffset, size);
+        return segment;
     }
 
     private void writeIndex(Path path, ByteBuffer entries) throws IOException {
@@ -117,6 +130,7 @@ final class CleanedSegmentWriter implements Closeable {
         disk.deleteIfExists(cleaned(LogFiles.log(directory, baseOffset)));
         disk.deleteIfExists(cleaned(LogFiles.index(directory, baseOffset)));
         disk.deleteIfExists(cleaned(LogFiles.timeIndex(directory, baseOffset)));
+        disk.deleteIfExists(cleaned(LogFiles.transactionIndex(directory, baseOffset)));
     }
 
     @Override

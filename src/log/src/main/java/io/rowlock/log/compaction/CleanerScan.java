@@ -3,7 +3,9 @@ package io.rowlock.log.compaction;
 import io.rowlock.log.CompactionAbortedException;
 import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.file.BatchScanner;
+import io.rowlock.log.index.IndexFile;
 import io.rowlock.log.segment.Segment;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.Closeable;
 import java.io.IOException;
@@ -46,6 +48,16 @@ final class CleanerScan implements Closeable {
             throw corrupt("a batch fails its CRC check");
         }
         return batch;
+    }
+
+    /** Reads the segment's transaction index. */
+    TransactionIndexEntries transactionIndex() throws IOException {
+        if (!segment.hasTransactionIndex()) {
+            return TransactionIndexEntries.EMPTY;
+        }
+        try (IndexFile.Transactions index = segment.openTransactionIndex()) {
+            return index.entriesBelow(Long.MAX_VALUE);
+        }
     }
 
     /** Whether the current batch is the segment's last. */

@@ -5,6 +5,7 @@ import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.LogView;
+import io.rowlock.log.producer.ProducerStateStore;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
@@ -154,6 +155,7 @@ public final class LogCompaction {
             throw new DiskFullException("compaction needs " + needed + " bytes of free disk space", null);
         }
         long base = group.get(0).baseOffset();
+        decisions.onSnapshot(new ProducerStateStore(disk, input.directory()).producersInTransaction(base));
         CleanedSegmentWriter writer = new CleanedSegmentWriter(
                 environment, input.directory(), base, input.config().indexIntervalBytes(), bufferBytes);
         long horizon = saturatedSum(nowMillis, config.deleteRetentionMillis());

@@ -1,6 +1,8 @@
 package io.rowlock.log.compaction;
 
 import io.rowlock.log.segment.Segment;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.protocol.record.BatchRewriter;
 import io.rowlock.protocol.record.InvalidRecordsException;
@@ -24,6 +26,10 @@ final class SegmentGroupCleaner implements Closeable {
 
     private int current = -1;
     private @Nullable CleanerScan scan;
+    /** The transaction index of the current segment, and its first entry that the scan has not passed. */
+    private TransactionIndexEntries aborted = TransactionIndexEntries.EMPTY;
+
+    private int nextAborted;
     private boolean changed;
     private boolean done;
 
@@ -73,6 +79,8 @@ final class SegmentGroupCleaner implements Closeable {
             done = true;
         } else {
             scan = new CleanerScan(group.get(current), bufferBytes);
+            aborted = scan.transactionIndex();
+            nextAborted = 0;
         }
     }
 
@@ -88,6 +96,19 @@ final class SegmentGroupCleaner implements Closeable {
     private void retain(RecordBatch batch) throws IOException {
         writer.append(batch);
         stats.addRetained(batch.count());
+        if (batch.isControl() && batch.count() > 0) {
+            retainIndexEntry(batch.lastOffset());
+        }
+    }
+
+    /** An entry stays exactly as long as its marker, because a consumer needs the marker to end the aborted range. */
+    private void retainIndexEntry(long markerOffset) {
+        while (nextAborted < aborted.count() && aborted.get(nextAborted).lastOffset() <= markerOffset) {
+            AbortedTransaction entry = aborted.get(nextAborted++);
+            if (entry.lastOffset() == markerOffset) {
+                writer.addAborted(entry);
+            }
+        }
     }
 
     private void filter(CleanerScan at, RecordBatch batch) throws IOException {

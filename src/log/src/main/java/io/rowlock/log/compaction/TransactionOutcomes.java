@@ -2,10 +2,10 @@ package io.rowlock.log.compaction;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.protocol.record.RecordBatch;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +16,10 @@ public final class TransactionOutcomes {
 
     private static final short ABORT = 0;
 
-    private record Aborted(long first, long marker) {}
-
     private final Map<Long, Long> open = new HashMap<>();
-    private final Map<Long, List<Aborted>> aborted = new HashMap<>();
+
+    /** By producer id, the marker offset of each aborted transaction by its first offset. */
+    private final Map<Long, NavigableMap<Long, Long>> aborted = new HashMap<>();
 
     /** Records a data batch. Only its header is needed. */
     public void onDataBatch(RecordBatch batch) {
@@ -35,8 +35,7 @@ public final class TransactionOutcomes {
                 && key.readableBytes() >= 2 * Short.BYTES
                 && key.getShort(key.readerIndex() + Short.BYTES) == ABORT;
         if (first != null && abort) {
-            aborted.computeIfAbsent(batch.producerId(), id -> new ArrayList<>())
-                    .add(new Aborted(first, batch.lastOffset()));
+            aborted.computeIfAbsent(batch.producerId(), id -> new TreeMap<>()).put(first, batch.lastOffset());
         }
     }
 
@@ -50,8 +49,8 @@ public final class TransactionOutcomes {
         if (!batch.isTransactional() || batch.isControl()) {
             return false;
         }
-        List<Aborted> ofProducer = aborted.getOrDefault(batch.producerId(), List.of());
-        return ofProducer.stream()
-                .anyMatch(each -> batch.baseOffset() >= each.first() && batch.lastOffset() <= each.marker());
+        NavigableMap<Long, Long> ofProducer = aborted.get(batch.producerId());
+        Map.Entry<Long, Long> latest = ofProducer == null ? null : ofProducer.floorEntry(batch.baseOffset());
+        return latest != null && batch.lastOffset() <= latest.getValue();
     }
 }

@@ -49,7 +49,7 @@ public final class LogFiles {
         return file(directory, baseOffset, TIME_INDEX);
     }
 
-    /** Only Kafka writes these so far. */
+    /** Exists only for a segment with an aborted transaction. */
     public static Path transactionIndex(Path directory, long baseOffset) {
         return file(directory, baseOffset, TRANSACTION_INDEX);
     }

@@ -68,6 +68,7 @@ public final class SyncFailureMarker {
                 bytes += rewrite(disk, LogFiles.log(directory, base))
                         + rewrite(disk, LogFiles.index(directory, base))
                         + rewrite(disk, LogFiles.timeIndex(directory, base))
+                        + rewrite(disk, LogFiles.transactionIndex(directory, base))
                         + rewrite(disk, LogFiles.snapshot(directory, base));
             }
         }

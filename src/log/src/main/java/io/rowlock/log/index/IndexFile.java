@@ -1,5 +1,7 @@
 package io.rowlock.log.index;
 
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndex;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.Closeable;
@@ -93,6 +95,30 @@ public abstract class IndexFile implements Closeable {
         @Override
         public int relativeOffset(int entry) throws IOException {
             return load(entry).getInt(positionInPage(entry) + Long.BYTES);
+        }
+    }
+
+    /** A transaction index. Fetches depend on its content, so a missing file or a malformed entry is an error. */
+    public static final class Transactions extends IndexFile implements TransactionIndex {
+
+        private final Path path;
+
+        public Transactions(Disk disk, Path path) throws IOException {
+            super(disk, path, AbortedTransaction.BYTES);
+            this.path = path;
+            if (super.file == null) {
+                throw new NoSuchFileException(path.toString());
+            }
+        }
+
+        @Override
+        public AbortedTransaction get(int entry) throws IOException {
+            AbortedTransaction found = AbortedTransaction.decode(load(entry), positionInPage(entry));
+            if (found == null) {
+                throw new IOException("entry " + entry + " of " + path + " is malformed; stop the node and delete"
+                        + " the segment's .index file, so that the next start rebuilds its indexes");
+            }
+            return found;
         }
     }
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * checksum.
  *
  * <p>Each producer's earlier batches follow the part that Kafka reads, under the same checksum. Without them, a retry
- * of such a batch after a crash would be rejected, and Kafka's producer would resend it as a new batch.
+ * of such a batch after a crash would be rejected, and Kafka's producer would resend it as a new batch. The unreplicated
+ * transactions come last, if there are any.
  */
 public final class ProducerSnapshot {
 
@@ -27,14 +28,22 @@ public final class ProducerSnapshot {
     private static final short EARLIER_VERSION = 1;
     private static final int EARLIER_BATCH_BYTES = 4 + 8 + 4 + 8;
 
+    private static final int RANGE_BYTES = 8 + 8;
+
     private ProducerSnapshot() {}
 
-    static byte[] encode(Map<Long, ProducerEntry> producers) {
+    /** The state in a snapshot. */
+    record Content(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated) {}
+
+    static byte[] encode(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated) {
         int earlier = producers.values().stream()
                 .mapToInt(entry -> entry.earlierBatches().size())
                 .sum();
-        ByteBuffer bytes = ByteBuffer.allocate(
-                HEADER_BYTES + producers.size() * (ENTRY_BYTES + 1) + 2 + earlier * EARLIER_BATCH_BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES
+                + producers.size() * (ENTRY_BYTES + 1)
+                + 2
+                + earlier * EARLIER_BATCH_BYTES
+                + unreplicated.size() * RANGE_BYTES);
         bytes.putShort(VERSION).putInt(0).putInt(producers.size());
         producers.forEach((id, entry) -> {
             AppendedBatch last = entry.lastBatch();
@@ -45,6 +54,7 @@ public final class ProducerSnapshot {
         });
         bytes.putShort(EARLIER_VERSION);
         producers.values().forEach(entry -> encodeEarlier(entry.earlierBatches(), bytes));
+        unreplicated.forEach(range -> bytes.putLong(range.firstOffset()).putLong(range.markerOffset()));
         bytes.putInt(CRC_INDEX, crcOf(bytes.array()));
         return bytes.array();
     }
@@ -59,6 +69,12 @@ public final class ProducerSnapshot {
 
     /** Parses a snapshot of Rowlock or Kafka. Returns null if it is torn, malformed or of another version. */
     public static @Nullable Map<Long, ProducerEntry> decode(byte[] content) {
+        Content parsed = parse(content);
+        return parsed == null ? null : parsed.producers();
+    }
+
+    /** Like {@link #decode}, with the unreplicated transactions. */
+    static @Nullable Content parse(byte[] content) {
         ByteBuffer bytes = ByteBuffer.wrap(content);
         if (content.length < HEADER_BYTES || bytes.getShort() != VERSION || bytes.getInt() != crcOf(content)) {
             return null;
@@ -68,6 +84,7 @@ public final class ProducerSnapshot {
             return null;
         }
         Map<Long, ProducerEntry> producers = new LinkedHashMap<>();
+        List<UnreplicatedTransactions.Range> unreplicated = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
                 long id = bytes.getLong();
@@ -77,11 +94,14 @@ public final class ProducerSnapshot {
                 for (ProducerEntry entry : producers.values()) {
                     decodeEarlier(entry, bytes);
                 }
+                while (bytes.hasRemaining()) {
+                    unreplicated.add(new UnreplicatedTransactions.Range(bytes.getLong(), bytes.getLong()));
+                }
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }
-        return producers;
+        return new Content(producers, unreplicated);
     }
 
     private static ProducerEntry decodeEntry(ByteBuffer bytes) {

@@ -3,20 +3,24 @@ package io.rowlock.log.producer;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.log.producer.ProducerEntry.AppendedBatch;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotent producers of one log. Detects duplicate batches and rejects sequence gaps (KIP-98, KIP-360). Confined
- * to the partition's owner thread.
+ * The idempotent and transactional producers of one log. Detects duplicate batches, rejects sequence gaps (KIP-98,
+ * KIP-360), and tracks transactions. Confined to the partition's owner thread.
  */
 public final class ProducerState {
 
@@ -34,6 +38,11 @@ public final class ProducerState {
 
     /** The rejected batches of unknown producers, most recent last. See {@link #checkUnknownProducer}. */
     private final LinkedHashMap<Long, Deque<FirstBatch>> rejectedOnce = new LinkedHashMap<>(0);
+
+    /** The producer id of each open transaction, by its first offset. */
+    private final NavigableMap<Long, Long> open = new TreeMap<>();
+
+    private final UnreplicatedTransactions unreplicated = new UnreplicatedTransactions();
 
     public ProducerState(ProducerStateConfig config) {
         this.config = config;
@@ -69,7 +78,26 @@ public final class ProducerState {
                     "producer " + batch.producerId() + " has epoch " + entry.epoch()
                             + ", but the batch has the older epoch " + epoch);
         }
-        return origin == AppendOrigin.CLIENT ? checkSequence(entry, batch) : null;
+        if (origin != AppendOrigin.CLIENT) {
+            return batch.isControl() ? checkCoordinatorEpoch(entry, batch) : null;
+        }
+        StageResult outOfOrder = checkSequence(entry, batch);
+        if (outOfOrder == null && entry.txnFirstOffset() >= 0 && !batch.isTransactional()) {
+            return new StageResult.Rejected(
+                    ErrorCode.INVALID_TXN_STATE,
+                    "producer " + batch.producerId() + " has an open transaction, but the batch is not transactional");
+        }
+        return outOfOrder;
+    }
+
+    private static @Nullable StageResult checkCoordinatorEpoch(ProducerEntry entry, RecordBatch batch) {
+        EndTransactionMarker marker = EndTransactionMarker.of(batch);
+        return marker == null || marker.coordinatorEpoch() >= entry.coordinatorEpoch()
+                ? null
+                : new StageResult.Rejected(
+                        ErrorCode.TRANSACTION_COORDINATOR_FENCED,
+                        "producer " + batch.producerId() + " has coordinator epoch " + entry.coordinatorEpoch()
+                                + ", but the marker has the older epoch " + marker.coordinatorEpoch());
     }
 
     /**
@@ -121,28 +149,71 @@ public final class ProducerState {
                                 + " and first sequence " + first);
     }
 
-    /** Records a batch whose offsets are assigned. {@code nowMillis} is the best known time of the append. */
-    public void append(RecordBatch batch, long nowMillis) {
+    /**
+     * Records a batch whose offsets are assigned. A control batch must be complete; of others the header is enough.
+     *
+     * @param nowMillis the best known time of the append
+     * @return the transaction that the batch aborts, or null
+     */
+    public @Nullable AbortedTransaction append(RecordBatch batch, long nowMillis) {
         if (!batch.hasProducerId()) {
-            return;
+            return null;
         }
         ProducerEntry entry =
                 producers.computeIfAbsent(batch.producerId(), id -> new ProducerEntry(batch.producerEpoch()));
         entry.updateEpoch(batch.producerEpoch());
+        AbortedTransaction aborted = null;
         if (batch.isControl()) {
-            entry.setTxnFirstOffset(-1);
+            aborted = endTransaction(entry, batch);
             entry.setLastTimestamp(nowMillis);
         } else {
             entry.add(new AppendedBatch(batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), nowMillis));
             if (batch.isTransactional() && entry.txnFirstOffset() < 0) {
                 entry.setTxnFirstOffset(batch.baseOffset());
+                open.put(batch.baseOffset(), batch.producerId());
             }
         }
-        if (producers.size() > config.maxProducers()) {
-            Iterator<Map.Entry<Long, ProducerEntry>> eldest =
-                    producers.entrySet().iterator();
-            eldest.next();
-            eldest.remove();
+        if (producers.size() - open.size() > config.maxProducers()) {
+            evictEldest();
+        }
+        return aborted;
+    }
+
+    /** A marker that compaction emptied also ends its transaction, which then has no records left. */
+    private @Nullable AbortedTransaction endTransaction(ProducerEntry entry, RecordBatch batch) {
+        EndTransactionMarker marker = EndTransactionMarker.of(batch);
+        if (marker != null) {
+            entry.setCoordinatorEpoch(marker.coordinatorEpoch());
+        }
+        long firstOffset = entry.txnFirstOffset();
+        if (firstOffset < 0) {
+            return null;
+        }
+        entry.setTxnFirstOffset(-1);
+        open.remove(firstOffset);
+        unreplicated.add(new UnreplicatedTransactions.Range(firstOffset, batch.lastOffset()));
+        return marker == null || marker.commit()
+                ? null
+                : new AbortedTransaction(
+                        batch.producerId(),
+                        firstOffset,
+                        batch.lastOffset(),
+                        Math.min(firstOpenOffset(), batch.nextOffset()));
+    }
+
+    /** A producer with an open transaction is never evicted, and does not count against the limit. */
+    private void evictEldest() {
+        while (true) {
+            Map.Entry<Long, ProducerEntry> eldest =
+                    producers.entrySet().iterator().next();
+            Long id = eldest.getKey();
+            ProducerEntry entry = eldest.getValue();
+            producers.remove(id);
+            if (entry.txnFirstOffset() < 0) {
+                return;
+            }
+            // It moves to the end, so that the next eviction does not meet it again.
+            producers.put(id, entry);
         }
     }
 
@@ -164,28 +235,48 @@ public final class ProducerState {
         return lastBatches;
     }
 
-    /** Where the first open transaction begins, or {@link Long#MAX_VALUE}. */
+    /** Where the first open or unreplicated transaction begins, or {@link Long#MAX_VALUE}. */
     public long firstUnstableOffset() {
-        return producers.values().stream()
-                .mapToLong(ProducerEntry::txnFirstOffset)
-                .filter(offset -> offset >= 0)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        return Math.min(firstOpenOffset(), unreplicated.firstOffset());
+    }
+
+    /** Where the first open transaction begins, or {@link Long#MAX_VALUE}. */
+    public long firstOpenOffset() {
+        return open.isEmpty() ? Long.MAX_VALUE : open.firstKey();
+    }
+
+    /** Forgets the transactions whose markers are below the high watermark. */
+    public void onHighWatermark(long highWatermark) {
+        unreplicated.onHighWatermark(highWatermark);
     }
 
     public List<ActiveProducer> active() {
         return producers.entrySet().stream()
-                .map(each -> {
-                    ProducerEntry entry = each.getValue();
-                    return new ActiveProducer(
-                            each.getKey(),
-                            entry.epoch(),
-                            entry.lastSequence(),
-                            entry.lastTimestamp(),
-                            entry.coordinatorEpoch(),
-                            entry.txnFirstOffset());
-                })
+                .map(each -> describe(each.getKey(), each.getValue()))
                 .toList();
+    }
+
+    /** Null if the producer is unknown. */
+    public @Nullable ActiveProducer active(long producerId) {
+        ProducerEntry entry = producers.get(producerId);
+        return entry == null ? null : describe(producerId, entry);
+    }
+
+    /** The producers that have an open transaction, by its first offset. */
+    public List<ActiveProducer> withOpenTransaction() {
+        return open.values().stream()
+                .map(id -> describe(id, Objects.requireNonNull(producers.get(id))))
+                .toList();
+    }
+
+    private static ActiveProducer describe(long id, ProducerEntry entry) {
+        return new ActiveProducer(
+                id,
+                entry.epoch(),
+                entry.lastSequence(),
+                entry.lastTimestamp(),
+                entry.coordinatorEpoch(),
+                entry.txnFirstOffset());
     }
 
     public int count() {
@@ -195,15 +286,23 @@ public final class ProducerState {
     void clear() {
         producers.clear();
         rejectedOnce.clear();
+        open.clear();
+        unreplicated.clear();
     }
 
     public byte[] encode() {
-        return ProducerSnapshot.encode(producers);
+        return ProducerSnapshot.encode(producers, unreplicated.ranges());
     }
 
     /** Replaces the state with a snapshot. */
-    void load(Map<Long, ProducerEntry> snapshot) {
-        producers.clear();
-        producers.putAll(snapshot);
+    void load(ProducerSnapshot.Content snapshot) {
+        clear();
+        producers.putAll(snapshot.producers());
+        producers.forEach((id, entry) -> {
+            if (entry.txnFirstOffset() >= 0) {
+                open.put(entry.txnFirstOffset(), id);
+            }
+        });
+        snapshot.unreplicated().forEach(unreplicated::add);
     }
 }

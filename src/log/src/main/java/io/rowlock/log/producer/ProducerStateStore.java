@@ -1,9 +1,12 @@
 package io.rowlock.log.producer;
 
+import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.LogReader;
 import io.rowlock.log.LogView;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +46,7 @@ public final class ProducerStateStore {
         long from = first;
         boolean deleted = false;
         for (long offset : snapshotOffsets()) {
-            Map<Long, ProducerEntry> snapshot = offset >= first && offset <= view.logEndOffset() ? read(offset) : null;
+            ProducerSnapshot.Content snapshot = offset >= first && offset <= view.logEndOffset() ? read(offset) : null;
             if (snapshot != null) {
                 state.load(snapshot);
                 from = offset;
@@ -51,8 +55,46 @@ public final class ProducerStateStore {
             disk.deleteIfExists(LogFiles.snapshot(directory, offset));
             deleted = true;
         }
-        replay(view, from, state, nowMillis);
+        replay(view, from, view.logEndOffset(), state, nowMillis, aborted -> {});
         return deleted;
+    }
+
+    /**
+     * Replays segment {@code i}, and returns the transactions that its markers abort.
+     *
+     * @param state the state at {@code stateOffset}, which is at most the segment's base offset; advanced to its end
+     */
+    public TransactionIndexEntries replayAborted(LogView view, int i, ProducerState state, long stateOffset)
+            throws IOException {
+        long base = view.segmentBaseOffset(i);
+        long from = stateOffset;
+        for (long offset : snapshotOffsets()) {
+            ProducerSnapshot.Content snapshot = offset >= stateOffset && offset <= base ? read(offset) : null;
+            if (snapshot != null) {
+                state.load(snapshot);
+                from = offset;
+                break;
+            }
+        }
+        replay(view, from, base, state, 0, earlier -> {});
+        List<AbortedTransaction> aborted = new ArrayList<>();
+        replay(view, base, view.segmentEndOffset(i), state, 0, aborted::add);
+        TransactionIndexEntries entries = TransactionIndexEntries.EMPTY;
+        for (AbortedTransaction each : aborted) {
+            entries = entries.append(each);
+        }
+        return entries;
+    }
+
+    /** The producers that have an open transaction in the snapshot at {@code offset}; empty if there is none. */
+    public List<Long> producersInTransaction(long offset) throws IOException {
+        ProducerSnapshot.Content snapshot = read(offset);
+        return snapshot == null
+                ? List.of()
+                : snapshot.producers().entrySet().stream()
+                        .filter(each -> each.getValue().txnFirstOffset() >= 0)
+                        .map(Map.Entry::getKey)
+                        .toList();
     }
 
     /** The newest first. */
@@ -68,20 +110,39 @@ public final class ProducerStateStore {
         return offsets;
     }
 
-    private @Nullable Map<Long, ProducerEntry> read(long offset) throws IOException {
+    private ProducerSnapshot.@Nullable Content read(long offset) throws IOException {
         try {
-            return ProducerSnapshot.decode(disk.readAll(LogFiles.snapshot(directory, offset)));
+            return ProducerSnapshot.parse(disk.readAll(LogFiles.snapshot(directory, offset)));
         } catch (NoSuchFileException missing) {
             return null;
         }
     }
 
-    private static void replay(LogView view, long from, ProducerState state, long nowMillis) throws IOException {
-        for (int i = view.segmentIndexOf(from); i < view.segmentCount() && from < view.logEndOffset(); i++) {
+    /** @param until the end of a segment */
+    private static void replay(
+            LogView view,
+            long from,
+            long until,
+            ProducerState state,
+            long nowMillis,
+            Consumer<AbortedTransaction> onAbort)
+            throws IOException {
+        for (int i = view.segmentIndexOf(from);
+                i < view.segmentCount() && Math.max(from, view.segmentBaseOffset(i)) < until;
+                i++) {
             try (LogReader.Lookup lookup = new LogReader.Lookup(view, i)) {
                 BatchScanner scanner = lookup.scanFrom(lookup.positionOf(from), SCAN_BUFFER_BYTES);
                 while (scanner.next()) {
-                    state.append(scanner.batch(), nowMillis);
+                    if (scanner.batch().isControl() && !scanner.load().hasValidCrc()) {
+                        throw new CorruptLogException(
+                                view.segmentFile(i).path(),
+                                scanner.position(),
+                                "a transaction marker fails its CRC check");
+                    }
+                    AbortedTransaction aborted = state.append(scanner.batch(), nowMillis);
+                    if (aborted != null) {
+                        onAbort.accept(aborted);
+                    }
                 }
                 lookup.requireNoProblem(scanner);
             }

@@ -10,6 +10,8 @@ import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
@@ -18,7 +20,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Loads a log from its directory.
@@ -45,6 +49,14 @@ public final class LogRecovery {
     private LeaderEpochs epochs = LeaderEpochs.NONE;
     private boolean epochsChanged;
 
+    /** The base offsets of the segments that have a transaction index. */
+    private final Set<Long> transactionIndexes = new HashSet<>();
+
+    private final List<Long> staleTransactionIndexes = new ArrayList<>();
+
+    /** The offset of the last transaction marker that a scan has seen, or -1. */
+    private long lastMarkerOffset = -1;
+
     public LogRecovery(LogEnvironment environment, Path directory, LogConfig config, LogOpenContext context) {
         this.environment = environment;
         this.disk = environment.disk();
@@ -61,6 +73,7 @@ public final class LogRecovery {
      * @param durableEndOffset everything below this offset was synced by an earlier process
      * @param unsynced the closed segments that may be unsynced
      * @param scannedBytes the bytes that were scanned batch by batch
+     * @param staleTransactionIndexes the base offsets of the segments for {@link TransactionIndexRecovery}, ascending
      */
     public record Recovered(
             List<Segment> closed,
@@ -71,7 +84,8 @@ public final class LogRecovery {
             LeaderEpochs epochs,
             boolean epochsChanged,
             List<Segment> unsynced,
-            long scannedBytes) {}
+            long scannedBytes,
+            List<Long> staleTransactionIndexes) {}
 
     public Recovered run() throws IOException {
         new SwapRecovery(disk, directory).run();
@@ -127,7 +141,8 @@ public final class LogRecovery {
                 epochs,
                 epochsChanged,
                 unsynced,
-                loader.scannedBytes());
+                loader.scannedBytes(),
+                staleTransactionIndexes);
     }
 
     /**
@@ -151,11 +166,16 @@ public final class LogRecovery {
         for (int i = 0; ; i++) {
             long base = bases.get(i);
             boolean isLast = i == bases.size() - 1;
-            if (!isLast && haveEpochs && bases.get(i + 1) <= trustedOffset && indexesExist(base)) {
+            if (!isLast
+                    && haveEpochs
+                    && bases.get(i + 1) <= trustedOffset
+                    && indexesExist(base)
+                    && !hasTornTransactionIndex(base)) {
                 closed.add(openTrustedSegment(base));
                 continue;
             }
-            SegmentLoader.Loaded loaded = loader.load(base, trustedOffset, !haveEpochs, this::recoverEpoch);
+            SegmentLoader.Loaded loaded = loader.load(base, trustedOffset, !haveEpochs, this::onBatch);
+            checkTransactionIndex(loaded, isLast);
             if (isLast && loaded.problem() == null) {
                 requireRecoveryPoint(loaded);
                 return loaded;
@@ -267,6 +287,7 @@ public final class LogRecovery {
             deleteSegment(base);
         }
         closed.clear();
+        staleTransactionIndexes.clear();
         unsynced.clear();
         setEpochs(LeaderEpochs.NONE);
         return createEmpty(logStart);
@@ -277,7 +298,16 @@ public final class LogRecovery {
         active.createFiles();
         setEpochs(epochsOf(logStart, logStart));
         return new Recovered(
-                closed, active, logStart, logStart, logStart, epochs, epochsChanged, unsynced, loader.scannedBytes());
+                closed,
+                active,
+                logStart,
+                logStart,
+                logStart,
+                epochs,
+                epochsChanged,
+                unsynced,
+                loader.scannedBytes(),
+                staleTransactionIndexes);
     }
 
     private List<Long> segmentBases(List<String> names) throws IOException {
@@ -287,8 +317,13 @@ public final class LogRecovery {
             if (base >= 0) {
                 bases.add(base);
             }
+            long indexed = LogFiles.offsetOf(name, LogFiles.TRANSACTION_INDEX);
+            if (indexed >= 0) {
+                transactionIndexes.add(indexed);
+            }
         }
         bases.sort(null);
+        transactionIndexes.retainAll(new HashSet<>(bases));
         for (String name : names) {
             if (isLeftover(name, bases)) {
                 disk.deleteIfExists(directory.resolve(name));
@@ -324,6 +359,32 @@ public final class LogRecovery {
         return false;
     }
 
+    /** Loads the transaction index of a scanned segment if a clean shutdown left it, and otherwise marks it as stale. */
+    private void checkTransactionIndex(SegmentLoader.Loaded loaded, boolean isLast) throws IOException {
+        long base = loaded.segment().baseOffset();
+        boolean exists = transactionIndexes.contains(base);
+        boolean unindexedMarker = lastMarkerOffset >= (loaded.indexesRebuilt() ? base : Math.max(base, trustedOffset));
+        if (exists && !unindexedMarker && isLast && context.cleanShutdown() && !loaded.indexesRebuilt()) {
+            byte[] content = disk.readAll(LogFiles.transactionIndex(directory, base));
+            TransactionIndexEntries entries = TransactionIndexEntries.decode(content);
+            if (entries.sizeInBytes() == content.length
+                    && entries.lastOffset() < Math.min(trustedOffset, loaded.nextOffset())) {
+                loaded.segment().onTransactionIndexFound(entries);
+                return;
+            }
+        }
+        if (exists || unindexedMarker) {
+            staleTransactionIndexes.add(base);
+        }
+    }
+
+    private void onBatch(RecordBatch batch) {
+        recoverEpoch(batch);
+        if (batch.isControl()) {
+            lastMarkerOffset = batch.lastOffset();
+        }
+    }
+
     /** The batches override the epoch file, which may predate a truncation. */
     private void recoverEpoch(RecordBatch batch) {
         if (batch.partitionLeaderEpoch() >= 0) {
@@ -350,10 +411,23 @@ public final class LogRecovery {
         return disk.exists(LogFiles.index(directory, base)) && disk.exists(LogFiles.timeIndex(directory, base));
     }
 
+    private boolean hasTornTransactionIndex(long base) throws IOException {
+        if (!transactionIndexes.contains(base)) {
+            return false;
+        }
+        try (DiskFile file = disk.openForRead(LogFiles.transactionIndex(directory, base))) {
+            return file.size() % AbortedTransaction.BYTES != 0;
+        }
+    }
+
     private Segment openTrustedSegment(long base) throws IOException {
         Path path = LogFiles.log(directory, base);
         try (DiskFile file = disk.openForRead(path)) {
-            return Segment.existing(environment, directory, base, (int) file.size());
+            Segment segment = Segment.existing(environment, directory, base, (int) file.size());
+            if (transactionIndexes.contains(base)) {
+                segment.onTransactionIndexFound();
+            }
+            return segment;
         }
     }
 

@@ -37,7 +37,7 @@ final class SwapRecovery {
         }
         for (String name : names) {
             if (name.endsWith(LogFiles.SWAP_FILE)) {
-                // An index without its data file: that was either renamed already or never committed.
+                // Only indexes are left with this suffix.
                 disk.deleteIfExists(directory.resolve(name));
             }
         }
@@ -53,18 +53,10 @@ final class SwapRecovery {
         }
         deleteReplaced(base, base);
         disk.syncDirectory(directory);
-        moveIfExists(LogFiles.index(directory, base));
-        moveIfExists(LogFiles.timeIndex(directory, base));
-        moveIfExists(LogFiles.log(directory, base));
+        // The indexes are rebuilt: a transaction index under its final name could belong to the old or the new segment.
+        Path log = LogFiles.log(directory, base);
+        disk.move(LogFiles.withSuffix(log, LogFiles.SWAP_FILE), log);
         disk.syncDirectory(directory);
-    }
-
-    /** The caller moves the data file last, because its suffix shows that the swap is incomplete. */
-    private void moveIfExists(Path path) throws IOException {
-        Path swap = LogFiles.withSuffix(path, LogFiles.SWAP_FILE);
-        if (disk.exists(swap)) {
-            disk.move(swap, path);
-        }
     }
 
     private void deleteReplaced(long other, long base) throws IOException {

@@ -11,6 +11,8 @@ import io.rowlock.log.index.OffsetIndexEntries;
 import io.rowlock.log.index.RecentBatches;
 import io.rowlock.log.index.TimeIndex;
 import io.rowlock.log.index.TimeIndexEntries;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.DiskFullException;
@@ -48,6 +50,11 @@ public final class ActiveSegment {
     private int bytesSinceIndexEntry;
     private int indexEntriesInFile;
     private int timeEntriesInFile;
+
+    /** Stays in memory while the segment is active, so that a hot fetch reads no file. */
+    private TransactionIndexEntries aborted = TransactionIndexEntries.EMPTY;
+
+    private int abortedInFile;
     private long firstTimestamp = RecordBatch.NO_TIMESTAMP;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private long maxTimestampOffset;
@@ -87,6 +94,29 @@ public final class ActiveSegment {
         return timeIndex;
     }
 
+    public TransactionIndexEntries transactionIndex() {
+        return aborted;
+    }
+
+    /** Indexes the transaction that the last added batch aborted. */
+    public void addAborted(AbortedTransaction transaction) {
+        aborted = aborted.append(transaction);
+    }
+
+    /** Replaces the transaction index, without syncing it. Entries that do not fit on a full disk stay in memory. */
+    public void restoreTransactionIndex(TransactionIndexEntries entries) throws IOException {
+        aborted = entries;
+        abortedInFile = files.truncateTransactionIndexToMatch(entries);
+        writeIndexesIgnoringDiskFull();
+    }
+
+    /** Adopts the content of a durable transaction index. */
+    public void onTransactionIndexFound(TransactionIndexEntries entries) {
+        aborted = entries;
+        abortedInFile = entries.count();
+        files.onTransactionIndexFound();
+    }
+
     public RecentBatches recent() {
         return recent;
     }
@@ -116,6 +146,7 @@ public final class ActiveSegment {
                 : nowMillis - createdMillis;
         return batch.sizeInBytes() > config.segmentBytes() - size
                 || waited > config.segmentMillis() - jitterMillis
+                || aborted.sizeInBytes() > config.indexMaxBytes()
                 || (index.count() + 1) * OffsetIndex.ENTRY_BYTES > config.indexMaxBytes()
                 // Closing the segment adds one more time index entry.
                 || (timeIndex.count() + 2) * TimeIndex.ENTRY_BYTES > config.indexMaxBytes();
@@ -173,6 +204,8 @@ public final class ActiveSegment {
             }
             timeEntriesInFile = timeIndex.count();
         }
+        files.writeTransactionIndex(aborted, abortedInFile);
+        abortedInFile = aborted.count();
     }
 
     public IndexFile.Offsets openIndex() throws IOException {
@@ -185,7 +218,9 @@ public final class ActiveSegment {
 
     /** Whether the index files contain every in-memory entry. */
     public boolean hasWrittenIndexes() {
-        return indexEntriesInFile == index.count() && timeEntriesInFile == timeIndex.count();
+        return indexEntriesInFile == index.count()
+                && timeEntriesInFile == timeIndex.count()
+                && abortedInFile == aborted.count();
     }
 
     /**

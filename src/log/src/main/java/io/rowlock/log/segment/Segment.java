@@ -6,6 +6,7 @@ import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.index.IndexFile;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,6 +132,25 @@ public final class Segment {
 
     public IndexFile.Times openTimeIndex() throws IOException {
         return files.openTimeIndex();
+    }
+
+    public boolean hasTransactionIndex() {
+        return files.hasTransactionIndex();
+    }
+
+    /** Records that the segment has a durable transaction index. */
+    public void onTransactionIndexFound() {
+        files.onTransactionIndexFound();
+    }
+
+    /** Requires {@link #hasTransactionIndex}. */
+    public IndexFile.Transactions openTransactionIndex() throws IOException {
+        return files.openTransactionIndex();
+    }
+
+    /** Replaces the transaction index during recovery, without syncing it. */
+    public void restoreTransactionIndex(TransactionIndexEntries entries) throws IOException {
+        files.writeTransactionIndex(entries, files.truncateTransactionIndexToMatch(entries));
     }
 
     /** The largest timestamp of its first batch in milliseconds, or -1. */

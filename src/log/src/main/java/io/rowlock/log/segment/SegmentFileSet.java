@@ -4,6 +4,8 @@ import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.index.IndexFile;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.IOException;
@@ -24,6 +26,11 @@ final class SegmentFileSet {
 
     /** The current file name suffix. Changed under this lock, together with the names on disk. */
     private volatile String suffix;
+
+    private volatile boolean hasTransactionIndex;
+
+    /** The transaction index is created after the other files, so the sync of their names does not cover it. */
+    private volatile boolean transactionIndexNameUnsynced;
 
     SegmentFileSet(Disk disk, Path directory, long baseOffset, SegmentFile data, String suffix) {
         this.disk = disk;
@@ -65,9 +72,61 @@ final class SegmentFileSet {
         return new IndexFile.Times(disk, timeIndex());
     }
 
+    boolean hasTransactionIndex() {
+        return hasTransactionIndex;
+    }
+
+    /** Records that the transaction index exists and is durable. */
+    void onTransactionIndexFound() {
+        hasTransactionIndex = true;
+    }
+
+    synchronized IndexFile.Transactions openTransactionIndex() throws IOException {
+        return new IndexFile.Transactions(disk, current(LogFiles.transactionIndex(directory, baseOffset)));
+    }
+
+    /** Opens the transaction index for writing, and creates it if necessary. */
+    private DiskFile openOrCreateTransactionIndex() throws IOException {
+        DiskFile file = disk.openOrCreate(LogFiles.transactionIndex(directory, baseOffset));
+        if (!hasTransactionIndex) {
+            transactionIndexNameUnsynced = true;
+            hasTransactionIndex = true;
+        }
+        return file;
+    }
+
+    /** Truncates the transaction index, if there is one, to the entries that match. Returns their number. */
+    int truncateTransactionIndexToMatch(TransactionIndexEntries entries) throws IOException {
+        Path path = LogFiles.transactionIndex(directory, baseOffset);
+        if (!disk.exists(path)) {
+            return 0;
+        }
+        int matching = entries.commonPrefix(TransactionIndexEntries.decode(disk.readAll(path)));
+        try (DiskFile file = openOrCreateTransactionIndex()) {
+            file.truncate((long) matching * AbortedTransaction.BYTES);
+        }
+        return matching;
+    }
+
+    /** Writes the entries from {@code first} on, without syncing them. */
+    void writeTransactionIndex(TransactionIndexEntries entries, int first) throws IOException {
+        if (first < entries.count()) {
+            try (DiskFile file = openOrCreateTransactionIndex()) {
+                file.write((long) first * AbortedTransaction.BYTES, entries.encode(first));
+            }
+        }
+    }
+
     void syncIndexes() throws IOException {
         syncIndex(LogFiles.index(directory, baseOffset));
         syncIndex(LogFiles.timeIndex(directory, baseOffset));
+        if (hasTransactionIndex) {
+            syncIndex(LogFiles.transactionIndex(directory, baseOffset));
+            if (transactionIndexNameUnsynced) {
+                disk.syncDirectory(directory);
+                transactionIndexNameUnsynced = false;
+            }
+        }
     }
 
     private void syncIndex(Path path) throws IOException {
@@ -84,6 +143,10 @@ final class SegmentFileSet {
     /** Renames the data file last, so that its old name shows that the rename is incomplete. */
     synchronized void changeSuffix(String newSuffix) throws IOException {
         moveIndexes(newSuffix);
+        if (hasTransactionIndex) {
+            // Recovery could not tell that a segment has lost this index.
+            disk.syncDirectory(directory);
+        }
         data.moveTo(LogFiles.withSuffix(LogFiles.log(directory, baseOffset), newSuffix));
         suffix = newSuffix;
     }

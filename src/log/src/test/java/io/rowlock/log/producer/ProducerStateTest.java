@@ -13,6 +13,7 @@ import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -158,7 +159,7 @@ class ProducerStateTest {
         append(ID + 1, 0, 9, 1);
         byte[] snapshot = state.encode();
         ProducerState other = new ProducerState(ProducerStateConfig.DEFAULT);
-        other.load(Objects.requireNonNull(ProducerSnapshot.decode(snapshot)));
+        other.load(Objects.requireNonNull(ProducerSnapshot.parse(snapshot)));
         assertThat(other.encode()).isEqualTo(snapshot);
         assertThat(other.count()).isEqualTo(2);
         for (int i = 1; i < 6; i++) {
@@ -179,7 +180,8 @@ class ProducerStateTest {
             assertThat(ProducerSnapshot.decode(damaged)).as("byte %s", i).isNull();
             assertThat(ProducerSnapshot.decode(Arrays.copyOf(snapshot, i))).isNull();
         }
-        assertThat(ProducerSnapshot.decode(ProducerSnapshot.encode(Map.of()))).isEmpty();
+        assertThat(ProducerSnapshot.decode(ProducerSnapshot.encode(Map.of(), List.of())))
+                .isEmpty();
     }
 
     private void append(long id, int epoch, int sequence, int count) {

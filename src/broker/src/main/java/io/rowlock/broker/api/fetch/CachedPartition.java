@@ -44,6 +44,7 @@ final class CachedPartition implements PartitionListener {
     private Access authorizedBy = Access.UNRESTRICTED;
     private ErrorCode lookupError = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     private long sentHighWatermark = -1;
+    private long sentLastStable = -1;
     private long sentLogStart = -1;
     private boolean isPaused;
     private boolean byName;
@@ -156,13 +157,16 @@ final class CachedPartition implements PartitionListener {
         return isPaused;
     }
 
-    void recordSent(long highWatermark, long logStart) {
-        sentHighWatermark = highWatermark;
-        sentLogStart = logStart;
+    void recordSent(PartitionFetchResult result) {
+        sentHighWatermark = result.highWatermark();
+        sentLastStable = result.lastStableOffset();
+        sentLogStart = result.logStartOffset();
     }
 
-    boolean wasSent(long highWatermark, long logStart) {
-        return sentHighWatermark == highWatermark && sentLogStart == logStart;
+    boolean wasSent(PartitionFetchResult result) {
+        return sentHighWatermark == result.highWatermark()
+                && sentLastStable == result.lastStableOffset()
+                && sentLogStart == result.logStartOffset();
     }
 
     UUID topicId() {

@@ -122,7 +122,7 @@ final class DelayedFetch {
     }
 
     private static boolean hasUnsentOffsets(PartitionFetchResult result) {
-        return !result.target().wasSent(result.highWatermark(), result.logStartOffset());
+        return !result.target().wasSent(result);
     }
 
     /** A new high watermark does not wake a follower, but must be in its next response. */

@@ -21,6 +21,9 @@ final class FetchPlan {
 
     private static final System.Logger LOG = System.getLogger(FetchPlan.class.getName());
 
+    /** The size of an aborted transaction in a response. It counts against the limit, like records. */
+    private static final int ABORTED_TRANSACTION_BYTES = 17;
+
     private final List<PartitionFetchResult> results = new ArrayList<>();
     private long bytes;
     private boolean urgent;
@@ -58,7 +61,7 @@ final class FetchPlan {
 
     private void add(PartitionFetchResult result) {
         results.add(result);
-        bytes += result.bytes();
+        bytes += result.bytes() + (long) result.aborted().size() * ABORTED_TRANSACTION_BYTES;
         urgent |= result.isUrgent();
         available += result.availableBytes();
     }
@@ -145,7 +148,9 @@ final class FetchPlan {
             return found(target, view, log, null, null, readable, ReadReplicaSelector.NONE);
         }
         try {
-            ReadResult found = log.read(target.fetchOffset(), upperBound, room, taken == 0);
+            ReadResult found = limits.visibility() == FetchVisibility.COMMITTED_CONSUMER
+                    ? log.readCommitted(target.fetchOffset(), upperBound, room, taken == 0)
+                    : log.read(target.fetchOffset(), upperBound, room, taken == 0);
             return found instanceof FetchSlice slice
                     ? found(
                             target,

@@ -41,7 +41,7 @@ final class FetchResponseBuilder {
         for (CachedPartition target : remaining) {
             PartitionFetchResult result = FetchPlan.withoutRecords(target, limits);
             builder.add(result);
-            target.recordSent(result.highWatermark(), result.logStartOffset());
+            target.recordSent(result);
         }
         return builder.response(sessionId);
     }
@@ -51,9 +51,8 @@ final class FetchResponseBuilder {
             int sessionId, FetchLimits limits, FetchPartitionSet partitionSet, FetchPlan plan) {
         FetchResponseBuilder builder = new FetchResponseBuilder(limits);
         for (PartitionFetchResult result : plan.results()) {
-            boolean news = result.isUrgent()
-                    || result.bytes() > 0
-                    || !result.target().wasSent(result.highWatermark(), result.logStartOffset());
+            boolean news =
+                    result.isUrgent() || result.bytes() > 0 || !result.target().wasSent(result);
             if (news) {
                 builder.add(result);
             }
@@ -64,7 +63,7 @@ final class FetchResponseBuilder {
 
     private void recordSent(FetchPartitionSet partitionSet, PartitionFetchResult result) {
         CachedPartition target = result.target();
-        target.recordSent(result.highWatermark(), result.logStartOffset());
+        target.recordSent(result);
         if (limits.forReplica() && result.changesFetchPosition()) {
             // Skip the partition until the follower sends its new fetch offset.
             partitionSet.pause(target);
@@ -106,12 +105,22 @@ final class FetchResponseBuilder {
      * An empty list means that no transaction was aborted, and null that this was not checked. Kafka also returns an
      * empty list for an unknown partition.
      */
-    private boolean hasEmptyAbortedList(ErrorCode error) {
+    private boolean hasAbortedList(ErrorCode error) {
         return switch (error) {
             case NONE -> limits.visibility() == FetchVisibility.COMMITTED_CONSUMER;
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED -> true;
             default -> false;
         };
+    }
+
+    private static List<FetchResponse.AbortedTransaction> abortedList(PartitionFetchResult result) {
+        return result.aborted().isEmpty()
+                ? List.of()
+                : result.aborted().stream()
+                        .map(each -> new FetchResponse.AbortedTransaction()
+                                .setProducerId(each.producerId())
+                                .setFirstOffset(each.firstOffset()))
+                        .toList();
     }
 
     private PartitionData data(PartitionFetchResult result) {
@@ -123,7 +132,7 @@ final class FetchResponseBuilder {
                 .setHighWatermark(result.highWatermark())
                 .setLastStableOffset(result.lastStableOffset())
                 .setLogStartOffset(result.logStartOffset())
-                .setAbortedTransactions(hasEmptyAbortedList(result.error()) ? List.of() : null)
+                .setAbortedTransactions(hasAbortedList(result.error()) ? abortedList(result) : null)
                 .setPreferredReadReplica(result.preferredReadReplica())
                 .setRecords(records);
         if (result.diverging() != null) {

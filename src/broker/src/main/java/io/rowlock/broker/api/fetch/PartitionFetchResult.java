@@ -2,7 +2,9 @@ package io.rowlock.broker.api.fetch;
 
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.protocol.ErrorCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,10 @@ record PartitionFetchResult(
 
     int bytes() {
         return slice == null ? 0 : slice.records().sizeInBytes();
+    }
+
+    List<AbortedTransaction> aborted() {
+        return slice == null ? List.of() : slice.aborted();
     }
 
     void release() {

@@ -10,6 +10,8 @@ import io.rowlock.broker.partition.PartitionAppend;
 import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.partition.transaction.TransactionVerifier;
+import io.rowlock.broker.partition.transaction.TransactionalWrite;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
@@ -50,14 +52,20 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final Clock clock;
     private final BatchValidationPool validationPool;
     private final boolean decompressAll;
+    private final ProduceVerifier verifier;
 
     /** @param decompressAll {@code record.validation=full}: whether every compressed batch is decompressed, as in Kafka */
     public ProduceHandler(
-            ReplicaManager partitions, Clock clock, BatchValidationPool validationPool, boolean decompressAll) {
+            ReplicaManager partitions,
+            Clock clock,
+            BatchValidationPool validationPool,
+            boolean decompressAll,
+            TransactionVerifier verifier) {
         this.partitions = partitions;
         this.clock = clock;
         this.validationPool = validationPool;
         this.decompressAll = decompressAll;
+        this.verifier = new ProduceVerifier(verifier);
     }
 
     @Override
@@ -75,7 +83,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                 if (requestError != ErrorCode.NONE) {
                     response.setErrorCode(requestError.code()).setBaseOffset(-1);
                 } else {
-                    append(context, request.acks(), deadline, topic, data, response, pending);
+                    append(context, request, deadline, topic, data, response, pending);
                 }
             }
             topics.add(new TopicProduceResponse()
@@ -93,9 +101,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     }
 
     private static ErrorCode checkRequest(ProduceRequest request) {
-        if (request.transactionalId() != null) {
-            return ErrorCode.INVALID_TXN_STATE;
-        }
+
         return request.acks() < PartitionAppend.ACKS_ALL || request.acks() > 1
                 ? ErrorCode.INVALID_REQUIRED_ACKS
                 : ErrorCode.NONE;
@@ -103,7 +109,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     private void append(
             RequestContext context,
-            short acks,
+            ProduceRequest request,
             long deadline,
             TopicProduceData topic,
             PartitionProduceData data,
@@ -137,25 +143,28 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             return;
         }
         RecordBatch batch = new RecordBatch(records);
-        invalid = check(context.apiVersion(), validator, batch);
+        String transactionalId = request.transactionalId();
+        invalid = check(context.apiVersion(), validator, batch, transactionalId);
         if (invalid != null) {
             rejectAppend(partition, response, invalid);
             return;
         }
+        short acks = request.acks();
+        TransactionalWrite transaction = transactionalId != null && batch.isTransactional()
+                ? verifier.write(transactionalId, context.apiVersion())
+                : null;
         AppendOrderQueue queue = context.attachment(AppendOrderQueue.class, AppendOrderQueue::new);
         if (!partition.settings().records().acceptInPlace(batch, clock.wallMillis(), decompressAll)) {
-            validateAndAppend(
-                    context,
-                    partition,
-                    records,
-                    queue,
-                    pending,
-                    response,
-                    (validated, completion) -> new PartitionAppend(partition, validated, acks, deadline, completion));
+            validateAndAppend(context, partition, records, queue, pending, response, (validated, completion) -> {
+                PartitionAppend append = new PartitionAppend(partition, validated, acks, deadline, completion);
+                append.setSource(queue, transaction);
+                return append;
+            });
             return;
         }
         PartitionAppend append = new PartitionAppend(
                 partition, records.retain(), acks, deadline, outcome -> pending.complete(response, outcome));
+        append.setSource(queue, transaction);
         if (queue.isEmpty()) {
             if (context.isTimed() && acks != 0) {
                 append.measure();
@@ -211,14 +220,17 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
     }
 
-    private static @Nullable Invalid check(int version, RecordBatchValidator validator, RecordBatch batch) {
+    private static @Nullable Invalid check(
+            int version, RecordBatchValidator validator, RecordBatch batch, @Nullable String transactionalId) {
         if (version < ZSTD_VERSION && batch.compressionType() == CompressionType.ZSTD) {
             return new Invalid(
                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs Produce version " + ZSTD_VERSION + " or later");
         }
         Invalid invalid = validator.validateHeader(batch);
-        if (invalid == null && batch.isTransactional()) {
-            return new Invalid(ErrorCode.INVALID_TXN_STATE, "transactions are not supported");
+        if (invalid == null && batch.isTransactional() && transactionalId == null) {
+            return new Invalid(
+                    ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+                    "a transactional batch needs a request with a transactional id");
         }
         return invalid;
     }

@@ -127,6 +127,12 @@ public final class LogSnapshot {
         return log.read(view, offset, upperBound, maxBytes, atLeastOneBatch);
     }
 
+    /** See {@link PartitionLog#readCommitted}. */
+    public ReadResult readCommitted(long offset, long lastStableOffset, int maxBytes, boolean atLeastOneBatch)
+            throws IOException {
+        return log.readCommitted(view, offset, lastStableOffset, maxBytes, atLeastOneBatch);
+    }
+
     /** The first record below {@code upperBound} at or after {@code timestamp}, or null. Blocks on the disk. */
     public @Nullable TimestampOffset offsetForTimestamp(long timestamp, long upperBound) throws IOException {
         return log.offsetForTimestamp(view, timestamp, upperBound);

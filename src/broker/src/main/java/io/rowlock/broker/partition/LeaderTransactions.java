@@ -1,0 +1,118 @@
+package io.rowlock.broker.partition;
+
+import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.transaction.TransactionMarker;
+import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which transaction markers a leader writes, for one leader epoch. Confined to the partition's owner. */
+final class LeaderTransactions {
+
+    /** A transaction whose first batch this leader verified. */
+    private record Verified(long transactionNumber, long firstOffset, long sinceNanos) {}
+
+    private final Partition partition;
+    private final ReplicaLog log;
+    private final PendingVerifications verifications;
+    private final Map<Long, Verified> verified = new HashMap<>();
+
+    /** The producers that began or ended a transaction since the last write, which a full disk may still undo. */
+    private final List<Long> unwritten = new ArrayList<>();
+
+    LeaderTransactions(Partition partition, ReplicaLog log) {
+        this.partition = partition;
+        this.log = log;
+        this.verifications = new PendingVerifications(partition, log, this::stageVerified);
+    }
+
+    PendingVerifications verifications() {
+        return verifications;
+    }
+
+    private void stageVerified(PartitionAppend append, long transactionNumber) {
+        long producerId = new RecordBatch(append.records()).producerId();
+        if (partition.stageNow(append)) {
+            long now = partition.owner().nowNanos();
+            verified.put(producerId, new Verified(transactionNumber, openFirstOffset(producerId), now));
+            unwritten.add(producerId);
+        }
+    }
+
+    /** See {@link PartitionTransactions#writeMarker}. */
+    void writeMarker(TransactionMarker marker, long deadlineNanos, Consumer<ErrorCode> completion) {
+        long producerId = marker.producerId();
+        ActiveProducer producer = log.activeProducer(producerId);
+        long firstOffset = producer == null ? -1 : producer.txnFirstOffset();
+        if (isObsolete(marker, firstOffset)) {
+            completion.accept(ErrorCode.NONE);
+            return;
+        }
+        if (marker.epochBumped()
+                && producer != null
+                && firstOffset >= 0
+                && marker.producerEpoch() == producer.epoch()) {
+            // The open transaction has the epoch that this marker began, so it is the next one.
+            completion.accept(ErrorCode.INVALID_PRODUCER_EPOCH);
+            return;
+        }
+        ByteBuf batch = new EndTransactionMarker(marker.commit(), marker.coordinatorEpoch())
+                .toBatch(
+                        producerId,
+                        marker.producerEpoch(),
+                        partition.owner().clock().wallMillis());
+        PartitionAppend append = new PartitionAppend(
+                partition,
+                batch,
+                PartitionAppend.ACKS_ALL,
+                deadlineNanos,
+                outcome -> completion.accept(outcome.error()));
+        append.markAsMarker();
+        // Also if the write fails: the coordinator has decided, so earlier verifications are outdated.
+        verifications.onMarker(producerId);
+        if (partition.stageNow(append)) {
+            unwritten.add(producerId);
+        }
+    }
+
+    private boolean isObsolete(TransactionMarker marker, long openFirstOffset) {
+        if (marker.onlyIfFirstOffset() >= 0 && marker.onlyIfFirstOffset() != openFirstOffset) {
+            return true;
+        }
+        Verified current = verified(marker.producerId(), openFirstOffset);
+        return current != null
+                && marker.transactionNumber() >= 0
+                && marker.transactionNumber() < current.transactionNumber();
+    }
+
+    private @Nullable Verified verified(long producerId, long firstOffset) {
+        Verified known = verified.get(producerId);
+        return known != null && known.firstOffset() == firstOffset ? known : null;
+    }
+
+    private long openFirstOffset(long producerId) {
+        ActiveProducer producer = log.activeProducer(producerId);
+        return producer == null ? -1 : producer.txnFirstOffset();
+    }
+
+    /** Forgets the transactions that the write has ended. */
+    void onWritten() {
+        if (!unwritten.isEmpty()) {
+            unwritten.stream().filter(id -> openFirstOffset(id) < 0).forEach(verified::remove);
+            unwritten.clear();
+        }
+    }
+
+    /** The time of an open transaction's first append, or {@code otherwise} if an earlier leader accepted it. */
+    long openSinceNanos(ActiveProducer producer, long otherwise) {
+        Verified known = verified(producer.producerId(), producer.txnFirstOffset());
+        return known == null ? otherwise : known.sinceNanos();
+    }
+}
