@@ -146,6 +146,30 @@ public final class Consumer {
         consumerLoop.run(() -> consumerLoop.seek(partition, where));
     }
 
+    /**
+     * Continues all assigned partitions at their committed offsets, for example after an aborted transaction. Discards the
+     * prefetched records, and waits for offsets that are pending in a transaction. See {@link StartOffset#committed}.
+     *
+     * @return completes when no record from the old positions is delivered any more
+     */
+    public Uni<Void> seekToCommitted() {
+        return Uni.createFrom()
+                .completionStage(() -> consumerLoop.call(() -> {
+                    assignment().forEach(partition -> consumerLoop.seek(partition, StartOffset.committedAgain()));
+                    return CompletableFuture.completedFuture(null);
+                }));
+    }
+
+    /**
+     * Returns the consumer's identity for {@link Transaction#sendOffsets}. Call it when the records are delivered, so that the
+     * coordinator rejects their offsets after any later rebalance.
+     *
+     * @throws IllegalStateException if the consumer has no group, or has never joined it
+     */
+    public GroupMetadata groupMetadata() {
+        return consumerLoop.groupMetadata();
+    }
+
     /** Returns an immutable snapshot of the assigned partitions. */
     public Set<TopicPartition> assignment() {
         return consumerLoop.assignment().ids();

@@ -12,7 +12,7 @@ import java.time.Duration;
 public final class Producer {
 
     /** Enough for large batches of small records. {@link ProducerConfig#bufferBytes} limits large records. */
-    private static final int IN_FLIGHT = 10_000;
+    static final int IN_FLIGHT = 10_000;
 
     private final Sender sender;
 

@@ -8,6 +8,7 @@ import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.ConnectionPool;
 import io.rowlock.client.internal.producer.Sender;
+import io.rowlock.client.internal.transaction.TransactionManager;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
@@ -123,6 +124,16 @@ public final class RowlockClient {
         return new Producer(new Sender(producerConfig, config, cluster, loop));
     }
 
+    /**
+     * Creates a transactional producer. It sends no requests until it is used.
+     *
+     * @throws IllegalArgumentException unless {@code producerConfig} has {@link Acks#ALL}
+     */
+    public TransactionalProducer transactionalProducer(ProducerConfig producerConfig, TransactionConfig transactions) {
+        return new TransactionalProducer(
+                new TransactionManager(producerConfig, transactions, config, cluster, loop), loop);
+    }
+
     /** Creates a consumer without a {@link RebalanceListener}. */
     public Consumer consumer(ConsumerConfig consumerConfig, Subscription subscription) {
         return consumer(consumerConfig, subscription, RebalanceListener.NONE);
@@ -190,6 +201,16 @@ public final class RowlockClient {
         @Override
         public TimedOutException timedOut(String message, @Nullable Throwable cause) {
             return new TimedOutException(message, cause);
+        }
+
+        @Override
+        public ProducerFencedException fenced(String message, Throwable cause) {
+            return new ProducerFencedException(message, cause);
+        }
+
+        @Override
+        public CommitUnknownException commitUnknown(String message, Throwable cause) {
+            return new CommitUnknownException(message, cause);
         }
 
         @Override

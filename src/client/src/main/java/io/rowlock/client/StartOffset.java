@@ -9,7 +9,7 @@ public final class StartOffset {
 
     private static final StartOffset EARLIEST = new StartOffset(Kind.TIMESTAMP, OffsetLookup.EARLIEST);
     private static final StartOffset LATEST = new StartOffset(Kind.TIMESTAMP, OffsetLookup.LATEST);
-    private static final StartOffset COMMITTED = new StartOffset(Kind.COMMITTED, 0);
+    private static final StartOffset COMMITTED = committedAgain();
 
     private final StartSpec spec;
 
@@ -49,6 +49,16 @@ public final class StartOffset {
     /** Starts at the group's committed offset. If there is none, {@link ConsumerConfig#autoOffsetReset} applies. */
     public static StartOffset committed() {
         return COMMITTED;
+    }
+
+    /** Starts at the group's committed offset, or at {@code offset} if there is none. */
+    public static StartOffset committedOr(long offset) {
+        return new StartOffset(Kind.COMMITTED, at(offset).spec.value());
+    }
+
+    /** Like {@link #committed}, as a new instance. A lookup in flight for an earlier seek then does not apply to it. */
+    static StartOffset committedAgain() {
+        return new StartOffset(Kind.COMMITTED, -1);
     }
 
     StartSpec spec() {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.FakeBroker;
 import io.rowlock.client.internal.RetryPolicy;
-import io.rowlock.client.internal.consumer.CoordinatorClient;
 import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionPool;
 import io.rowlock.client.internal.network.ConnectionTag;
@@ -118,7 +118,7 @@ class IsolatedBrokerTest {
         cutOff.others.put(ApiKey.FIND_COORDINATOR, request -> coordinator(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         working.others.put(ApiKey.FIND_COORDINATOR, request -> coordinator(ErrorCode.NONE));
         working.others.put(ApiKey.OFFSET_FETCH, request -> new OffsetFetchResponse());
-        CoordinatorClient coordinator = new CoordinatorClient("group", client, cluster);
+        CoordinatorClient coordinator = CoordinatorClient.ofGroup("group", client, cluster);
         CompletableFuture<OffsetFetchResponse> answer = new RetryPolicy(client, loop)
                 .retryWithin(
                         A_WHILE,

@@ -3,10 +3,12 @@ package io.rowlock.client.internal;
 import io.rowlock.client.Assignor;
 import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.ClientException;
+import io.rowlock.client.CommitUnknownException;
 import io.rowlock.client.CorruptRecordException;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.NoOffsetException;
 import io.rowlock.client.NotAssignedException;
+import io.rowlock.client.ProducerFencedException;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.client.RefusedException;
 import io.rowlock.client.RowlockClient;
@@ -57,6 +59,10 @@ public abstract class ApiAccess {
     public abstract RefusedException refused(ErrorCode error, String message);
 
     public abstract TimedOutException timedOut(String message, @Nullable Throwable cause);
+
+    public abstract ProducerFencedException fenced(String message, Throwable cause);
+
+    public abstract CommitUnknownException commitUnknown(String message, Throwable cause);
 
     public abstract CorruptRecordException corruptRecord(TopicPartition partition, long offset, String reason);
 

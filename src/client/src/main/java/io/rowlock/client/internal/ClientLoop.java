@@ -31,6 +31,11 @@ public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, C
         return scheduler.schedule(delay, task);
     }
 
+    /** Starts an operation on the event loop, where it also completes. Thread-safe. */
+    public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> operation) {
+        return CompletableFuture.supplyAsync(operation, loop).thenCompose(response -> response);
+    }
+
     /** Returns a stage with the same outcome that completes on the event loop. */
     public <T> CompletionStage<T> onLoop(CompletionStage<T> elsewhere) {
         CompletableFuture<T> here = new CompletableFuture<>();
@@ -58,7 +63,8 @@ public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, C
         });
     }
 
-    private static Throwable unwrap(Throwable failure) {
+    /** Returns the failure without the wrapper that dependent stages add. */
+    public static Throwable unwrap(Throwable failure) {
         Throwable cause = failure.getCause();
         return failure instanceof CompletionException && cause != null ? unwrap(cause) : failure;
     }

@@ -54,7 +54,13 @@ interface TestServer extends AutoCloseable {
 
     /** Starts Apache Kafka. A restart kills its process. */
     static TestServer kafka() {
-        Map<String, String> settings = Map.of("group.initial.rebalance.delay.ms", "0", "log.retention.ms", "-1");
+        Map<String, String> settings = Map.of(
+                "group.initial.rebalance.delay.ms",
+                "0",
+                "log.retention.ms",
+                "-1",
+                "transaction.state.log.num.partitions",
+                "1");
         KafkaProcess kafka = TestServers.kafka("contract", settings);
         kafka.start();
         return new TestServer() {

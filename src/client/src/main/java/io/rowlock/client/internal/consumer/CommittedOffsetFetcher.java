@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.protocol.ErrorCode;
@@ -41,7 +42,7 @@ final class CommittedOffsetFetcher {
         Map<String, List<Integer>> byTopic = partitions.stream()
                 .collect(groupingBy(TopicPartition::topic, mapping(TopicPartition::partition, toList())));
         OffsetFetchRequestGroup group = new OffsetFetchRequestGroup()
-                .setGroupId(coordinator.groupId())
+                .setGroupId(coordinator.key())
                 .setTopics(byTopic.entrySet().stream()
                         .map(topic -> new OffsetFetchRequestTopics()
                                 .setName(topic.getKey())

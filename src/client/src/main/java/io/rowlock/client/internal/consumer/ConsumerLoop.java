@@ -4,6 +4,7 @@ import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.GroupConfig;
+import io.rowlock.client.GroupMetadata;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
@@ -14,6 +15,7 @@ import io.rowlock.client.internal.RetryPolicy;
 import io.rowlock.client.internal.consumer.classic.ClassicMembership;
 import io.rowlock.client.internal.consumer.classic.GroupRequests;
 import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.metadata.OffsetLookup;
 import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.ports.Scheduler;
@@ -77,7 +79,7 @@ public final class ConsumerLoop {
         GroupConfig group = config.group();
         AssignmentReconciler reconciler =
                 new AssignmentReconciler(assignment, queue, listener, listenerTimeout(config), loop, this::wake);
-        CoordinatorClient coordinator = group == null ? null : new CoordinatorClient(group.id(), client, cluster);
+        CoordinatorClient coordinator = group == null ? null : CoordinatorClient.ofGroup(group.id(), client, cluster);
         if (subscription instanceof Subscription.Partitions fixed) {
             this.membership = new ManualAssignment(fixed.starts(), cluster, reconciler);
         } else if (group != null && coordinator != null) {
@@ -125,7 +127,7 @@ public final class ConsumerLoop {
 
     /** Starts an operation on the event loop, where it also completes. Thread-safe. */
     public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> operation) {
-        return CompletableFuture.supplyAsync(operation, loop.loop()).thenCompose(response -> response);
+        return loop.call(operation);
     }
 
     /** Thread-safe. */
@@ -206,6 +208,21 @@ public final class ConsumerLoop {
 
     public CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
         return offsets == null ? CompletableFuture.failedFuture(noGroup()) : offsets.committed(partitions);
+    }
+
+    /** Thread-safe. */
+    public GroupMetadata groupMetadata() {
+        GroupConfig group = config.group();
+        if (group == null) {
+            throw noGroup();
+        }
+        // Not the current identity: after a lost membership that has no generation, and coordinators would not validate
+        // it.
+        ConsumerMembership.Identity joined = membership.lastJoined();
+        if (joined == null) {
+            throw new IllegalStateException("the consumer has not joined group " + group.id() + " yet");
+        }
+        return new GroupMetadata(group.id(), joined.generation(), joined.memberId(), joined.instanceId());
     }
 
     private static IllegalStateException noGroup() {

@@ -29,6 +29,10 @@ public interface ConsumerMembership {
 
     Identity identity();
 
+    /** Returns the identity in the last generation that the consumer joined, or null before the first. Thread-safe. */
+    @Nullable
+    Identity lastJoined();
+
     /**
      * Reports that the coordinator rejected a commit because of {@code identity}.
      *

@@ -29,6 +29,11 @@ record ManualAssignment(
         return Identity.NONE;
     }
 
+    @Override
+    public Identity lastJoined() {
+        return Identity.NONE;
+    }
+
     /** A retry is pointless: the group has active members, and only they can commit. */
     @Override
     public boolean onIdentityRejected(Identity identity, ErrorCode error) {

@@ -10,6 +10,7 @@ import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.consumer.ConsumerMembership.Identity;
+import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.ports.Backoff;
@@ -182,7 +183,7 @@ final class OffsetCommitter {
                         .setCommittedLeaderEpoch(offset.leaderEpoch())
                         .setCommittedMetadata(offset.metadata())));
         return new OffsetCommitRequest()
-                .setGroupId(coordinator.groupId())
+                .setGroupId(coordinator.key())
                 .setGenerationIdOrMemberEpoch(identity.generation())
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(identity.instanceId())

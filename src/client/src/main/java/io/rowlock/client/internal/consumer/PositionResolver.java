@@ -98,7 +98,7 @@ final class PositionResolver {
 
     private void resolveCommitted(Map<AssignedPartition, StartOffset> starts) {
         if (group == null) {
-            starts.keySet().forEach(partition -> responses.resetOffset(partition, "the consumer has no group"));
+            starts.forEach((partition, start) -> startWithoutCommit(partition, start, "the consumer has no group"));
             return;
         }
         awaitLookup(
@@ -110,11 +110,20 @@ final class PositionResolver {
                 (partition, start, offsets) -> {
                     OffsetAndMetadata committed = offsets.get(partition.id());
                     if (committed == null) {
-                        responses.resetOffset(partition, "the group has no committed offset");
+                        startWithoutCommit(partition, start, "the group has no committed offset");
                     } else {
                         partition.resolveStart(start, new LogPosition(committed.offset(), committed.leaderEpoch()));
                     }
                 });
+    }
+
+    private void startWithoutCommit(AssignedPartition partition, StartOffset start, String why) {
+        long fallback = ApiAccess.get().spec(start).value();
+        if (fallback >= 0) {
+            partition.resolveStart(start, new LogPosition(fallback, LogPosition.NO_EPOCH));
+        } else {
+            responses.resetOffset(partition, why);
+        }
     }
 
     /** Handles a lookup's result for one partition. */

@@ -9,7 +9,7 @@ public record StartSpec(Kind kind, long value) {
         OFFSET,
         /** A ListOffsets timestamp: milliseconds, or the marker for the earliest or latest offset. */
         TIMESTAMP,
-        /** The group's committed offset. The value is unused. */
+        /** The group's committed offset. The value is the offset to use if there is none, or -1. */
         COMMITTED
     }
 }

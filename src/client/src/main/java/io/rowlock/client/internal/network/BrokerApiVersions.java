@@ -12,10 +12,16 @@ final class BrokerApiVersions {
 
     private final BrokerAddress broker;
     private final Map<Short, ApiVersion> ranges = new HashMap<>();
+    private final Map<String, Short> features = new HashMap<>();
 
     BrokerApiVersions(BrokerAddress broker, ApiVersionsResponse response) {
         this.broker = broker;
         response.apiKeys().forEach(range -> ranges.put(range.apiKey(), range));
+        response.finalizedFeatures().forEach(feature -> features.put(feature.name(), feature.maxVersionLevel()));
+    }
+
+    short finalizedLevel(String feature) {
+        return features.getOrDefault(feature, (short) 0);
     }
 
     /** @throws ClientException if the client and the broker have no version in common */

@@ -113,6 +113,11 @@ public final class BrokerConnection {
         });
     }
 
+    /** Returns a feature's level at the time when the connection opened, or 0 if the cluster has not finalized it. */
+    public CompletionStage<Short> finalizedLevel(String feature) {
+        return ensureOpen().thenApply(broker -> broker.versions().finalizedLevel(feature));
+    }
+
     private CompletionStage<Open> ensureOpen() {
         CompletableFuture<Open> known = open;
         if (known != null) {

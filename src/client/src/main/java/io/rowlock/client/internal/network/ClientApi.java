@@ -4,6 +4,8 @@ import io.rowlock.protocol.ApiKey;
 
 /** The APIs that the client uses, and the versions that it supports. */
 public enum ClientApi {
+    /** Without the versions that select the transaction protocol V2 (KIP-890), like the other constants with this suffix. */
+    PRODUCE_TXN_V1(ApiKey.PRODUCE, 3, 11),
     /** Records are addressed by topic name. Version 13 and later have only topic ids. */
     PRODUCE(ApiKey.PRODUCE, 3, 12),
     /** Only versions with topic ids, so that a re-created topic is never mistaken for the old one. */
@@ -19,7 +21,14 @@ public enum ClientApi {
     OFFSET_FETCH(ApiKey.OFFSET_FETCH, 8, 9),
     CREATE_TOPICS(ApiKey.CREATE_TOPICS, 5, 7),
     METADATA(ApiKey.METADATA, 4, 13),
-    INIT_PRODUCER_ID(ApiKey.INIT_PRODUCER_ID, 0, 5);
+    INIT_PRODUCER_ID(ApiKey.INIT_PRODUCER_ID, 0, 5),
+    /** Later versions are for brokers. */
+    ADD_PARTITIONS_TO_TXN(ApiKey.ADD_PARTITIONS_TO_TXN, 2, 3),
+    ADD_OFFSETS_TO_TXN(ApiKey.ADD_OFFSETS_TO_TXN, 2, 4),
+    TXN_OFFSET_COMMIT_TXN_V1(ApiKey.TXN_OFFSET_COMMIT, 3, 4),
+    TXN_OFFSET_COMMIT(ApiKey.TXN_OFFSET_COMMIT, 3, 5),
+    END_TXN_TXN_V1(ApiKey.END_TXN, 2, 4),
+    END_TXN(ApiKey.END_TXN, 2, 5);
 
     private final ApiKey key;
     private final short minVersion;

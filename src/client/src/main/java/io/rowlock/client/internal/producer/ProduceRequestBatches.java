@@ -58,8 +58,9 @@ final class ProduceRequestBatches {
                             .setIndex(part.queue().partition())
                             .setRecords(new BufferRecords(records)));
         }
+        ProducerIdAndEpoch producer = parts.get(0).batch().producer();
         return new ProduceRequest()
-                .setTransactionalId(null)
+                .setTransactionalId(producer == null ? null : producer.transactionalId())
                 .setAcks(acks == Acks.ALL ? ACKS_ALL : ACKS_LEADER)
                 .setTimeoutMs(timeoutMs)
                 .setTopicData(List.copyOf(topics.values()));

@@ -40,7 +40,7 @@ final class ProduceResponseHandler {
     private final ProducerConfig config;
     private final ClientMetadata cluster;
     private final ClientLoop loop;
-    private final ProducerIdManager ids;
+    private final ProducerSession ids;
     private final Consumer<List<PendingRecord>> onDone;
     private final Consumer<Duration> wakeAfter;
     private final Backoff backoff;
@@ -54,7 +54,7 @@ final class ProduceResponseHandler {
             ClientConfig client,
             ClientMetadata cluster,
             ClientLoop loop,
-            ProducerIdManager ids,
+            ProducerSession ids,
             Consumer<List<PendingRecord>> onDone,
             Consumer<Duration> wakeAfter) {
         this.config = config;
@@ -172,10 +172,10 @@ final class ProduceResponseHandler {
 
     /**
      * Handles a broker that has lost the producer's state. A batch that was certainly not written is retried under a
-     * new producer id. Any other batch fails, because a retry could duplicate it.
+     * new producer id. Any other batch fails, because a retry could duplicate it. A transaction fails in both cases.
      */
     private void handleUnknownProducer(Part part, ClientException rejection) {
-        ids.invalidate(part.batch().producer());
+        ids.invalidate(part.batch().producer(), rejection);
         if (part.batch().mayBeWritten()) {
             failBatch(part.queue(), part.batch(), rejection);
         } else {
@@ -235,7 +235,7 @@ final class ProduceResponseHandler {
     /** Fails a batch that is not in flight. */
     private void failBatch(PartitionQueue queue, ProducerBatch batch, ClientException why) {
         if (batch.mayBeWritten()) {
-            ids.invalidate(batch.producer());
+            ids.invalidate(batch.producer(), why);
             queue.onOutcomeUnknown();
         } else {
             queue.onRejected();

@@ -142,6 +142,9 @@ final class ProducerBatch {
         RecordBatchBuilder batch = new RecordBatchBuilder(compression);
         if (producer != null) {
             batch.producer(producer.id(), producer.epoch(), firstSequence);
+            if (producer.transactionalId() != null) {
+                batch.transactional();
+            }
         }
         for (PendingRecord pending : records) {
             OutgoingRecord record = pending.record();

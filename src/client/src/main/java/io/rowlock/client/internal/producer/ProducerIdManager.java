@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Obtains a producer id, and a new one when the old id's sequence can no longer be continued. Confined to the client's
  * event loop.
  */
-final class ProducerIdManager {
+final class ProducerIdManager implements ProducerSession {
 
     private static final long NONE = -1;
 
@@ -43,8 +43,8 @@ final class ProducerIdManager {
     }
 
     /** Returns the current id. If there is none, requests one and returns null. */
-    @Nullable
-    ProducerIdAndEpoch current() {
+    @Override
+    public @Nullable ProducerIdAndEpoch current() {
         if (current == null && fatalError == null && !requestInFlight) {
             requestInFlight = true;
             requestProducerId();
@@ -53,8 +53,8 @@ final class ProducerIdManager {
     }
 
     /** Returns the error with which the cluster denied an id, or null. A failed login is returned once, and then tried again. */
-    @Nullable
-    ClientException takeError() {
+    @Override
+    public @Nullable ClientException takeError() {
         ClientException error = fatalError;
         if (error instanceof AuthenticationException) {
             fatalError = null;
@@ -63,7 +63,8 @@ final class ProducerIdManager {
     }
 
     /** Stops using {@code spent} for new batches, because the outcome of its last batch is unknown. */
-    void invalidate(@Nullable ProducerIdAndEpoch spent) {
+    @Override
+    public void invalidate(@Nullable ProducerIdAndEpoch spent, ClientException why) {
         if (spent != null && spent.equals(current)) {
             current = null;
         }
@@ -111,7 +112,8 @@ final class ProducerIdManager {
     }
 
     /** Stops retrying. */
-    void close() {
+    @Override
+    public void close() {
         closed = true;
     }
 }

@@ -12,13 +12,13 @@ import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
 import io.rowlock.client.internal.network.BrokerConnection;
 import io.rowlock.client.internal.network.BrokerGoneException;
-import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.record.CompressionType;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Drives a producer: sends the ready batches to the partition leaders. It runs after every change: a new record, a
@@ -44,12 +45,14 @@ public final class Sender {
     private final ClientConfig client;
     private final ClientMetadata cluster;
     private final ClientLoop loop;
-    private final ProducerIdManager ids;
+    private final ProducerSession ids;
+    private final boolean isTransactional;
     private final SendBuffer buffer;
     private final RecordRouter router;
     private final ProduceResponseHandler responses;
     private final Map<Integer, BrokerSendState> targets = new HashMap<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private final List<CompletableFuture<Void>> flushes = new ArrayList<>();
     private final Runnable metadataChanged = this::wake;
     private Scheduler.Timer deadlines = () -> false;
     private boolean deadlineCheckScheduled;
@@ -57,13 +60,24 @@ public final class Sender {
     private boolean closing;
 
     public Sender(ProducerConfig config, ClientConfig client, ClientMetadata cluster, ClientLoop loop) {
+        this(config, client, cluster, loop, null);
+    }
+
+    /** @param transactions null unless the producer is transactional */
+    public Sender(
+            ProducerConfig config,
+            ClientConfig client,
+            ClientMetadata cluster,
+            ClientLoop loop,
+            @Nullable ProducerSession transactions) {
         this.config = config;
         this.client = client;
         this.cluster = cluster;
         this.loop = loop;
         this.router = new RecordRouter(config, cluster, loop, this::failRecords);
         this.buffer = new SendBuffer(config.bufferBytes(), this::admit);
-        this.ids = new ProducerIdManager(client, cluster, loop, this::wake);
+        this.isTransactional = transactions != null;
+        this.ids = transactions != null ? transactions : new ProducerIdManager(client, cluster, loop, this::wake);
         this.responses = new ProduceResponseHandler(
                 config, client, cluster, loop, ids, this::done, pause -> loop.schedule(pause, this::wake));
         loop.loop().execute(() -> cluster.addListener(metadataChanged));
@@ -71,12 +85,39 @@ public final class Sender {
 
     /** Queues a record. Thread-safe. Completes on the event loop when the record is delivered or has failed. */
     public CompletionStage<SentRecord> send(OutgoingRecord record) {
-        PendingRecord pending = new PendingRecord(
+        PendingRecord pending = pending(record);
+        loop.loop().execute(() -> accept(pending));
+        return pending.result();
+    }
+
+    /** Like {@link #send}, for callers on the event loop. A {@link #flush} that follows includes the record. */
+    public CompletionStage<SentRecord> sendNow(OutgoingRecord record) {
+        PendingRecord pending = pending(record);
+        accept(pending);
+        return pending.result();
+    }
+
+    private PendingRecord pending(OutgoingRecord record) {
+        return new PendingRecord(
                 record,
                 loop.clock().wallMillis(),
                 loop.now() + config.deliveryTimeout().toNanos());
-        loop.loop().execute(() -> accept(pending));
-        return pending.result();
+    }
+
+    /** Completes when no record is queued or in flight, or when the sender has stopped. Never fails. */
+    public CompletionStage<Void> flush() {
+        CompletableFuture<Void> flushed = new CompletableFuture<>();
+        flushes.add(flushed);
+        completeFlushes();
+        return flushed;
+    }
+
+    private void completeFlushes() {
+        if (buffer.isEmpty() || drained.isDone()) {
+            // In a later task, because the caller may be in the middle of a response.
+            flushes.forEach(flushed -> loop.loop().execute(() -> flushed.complete(null)));
+            flushes.clear();
+        }
     }
 
     private void accept(PendingRecord record) {
@@ -102,7 +143,7 @@ public final class Sender {
     }
 
     /** Schedules {@link #runOnce} behind the tasks queued on the loop, so that records sent together share a batch. */
-    private void wake() {
+    public void wake() {
         if (!runScheduled) {
             runScheduled = true;
             loop.loop().execute(this::runOnce);
@@ -121,6 +162,9 @@ public final class Sender {
             rejection = cluster.authenticationFailure();
         }
         if (rejection != null) {
+            if (isTransactional) {
+                failUnrouted(rejection);
+            }
             for (PartitionQueue queue : router.queues()) {
                 responses.failAll(queue, rejection);
             }
@@ -137,7 +181,7 @@ public final class Sender {
         long now = loop.now();
         Map<Integer, ProduceRequestBatches> calls = new LinkedHashMap<>();
         for (PartitionQueue queue : router.queues()) {
-            if (!queue.isReady(now)) {
+            if (!queue.isReady(now) || !ids.admits(queue.topic(), queue.partition())) {
                 continue;
             }
             Leader leader = router.leader(queue);
@@ -168,7 +212,7 @@ public final class Sender {
             BrokerConnection broker = cluster.node(node);
             return broker == null
                     ? CompletableFuture.failedFuture(new BrokerGoneException("node " + node))
-                    : broker.send(ClientApi.PRODUCE, request, ProduceResponse.class, client.requestTimeout());
+                    : broker.send(ids.produceApi(), request, ProduceResponse.class, client.requestTimeout());
         });
         ClientLoop.whenDone(responding, (response, failure) -> {
             target.onResponse();
@@ -206,6 +250,12 @@ public final class Sender {
         }
     }
 
+    /** Fails the records that wait for buffer space or for metadata. */
+    private void failUnrouted(ClientException why) {
+        buffer.takeWaiting().forEach(record -> record.result().completeExceptionally(why));
+        failRecords(router.takeUnrouted(), why);
+    }
+
     private void failRecords(List<PendingRecord> records, ClientException why) {
         records.forEach(record -> record.result().completeExceptionally(why));
         done(records);
@@ -213,6 +263,7 @@ public final class Sender {
 
     private void done(List<PendingRecord> records) {
         buffer.release(records);
+        completeFlushes();
         if (closing && buffer.isEmpty()) {
             finish();
         }
@@ -260,8 +311,7 @@ public final class Sender {
             ids.close();
             cluster.removeListener(metadataChanged);
             ClientException closed = ApiAccess.get().failure("the producer was closed before the record was delivered");
-            buffer.takeWaiting().forEach(record -> record.result().completeExceptionally(closed));
-            failRecords(router.takeUnrouted(), closed);
+            failUnrouted(closed);
             router.queues().forEach(queue -> responses.abort(queue, closed));
         }
     }

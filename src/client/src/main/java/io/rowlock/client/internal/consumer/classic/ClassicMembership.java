@@ -71,6 +71,7 @@ public final class ClassicMembership implements ConsumerMembership {
     private CompletableFuture<Void> joinCompleted = CompletableFuture.completedFuture(null);
 
     private Identity identity;
+    private volatile @Nullable Identity lastJoined;
     private Set<String> joinedTopics = Set.of();
     private int failures;
     private Scheduler.Timer heartbeat = () -> false;
@@ -156,6 +157,7 @@ public final class ClassicMembership implements ConsumerMembership {
                     config.instanceId() != null && identity.memberId().isEmpty();
             // Also while leaving: only members of the new generation can make the final commit.
             identity = new Identity(response.generationId(), response.memberId(), config.instanceId());
+            lastJoined = identity;
             sync(response, isReturning);
         } else if (error == ErrorCode.MEMBER_ID_REQUIRED) {
             // Also while leaving: LeaveGroup needs the id.
@@ -317,6 +319,11 @@ public final class ClassicMembership implements ConsumerMembership {
     @Override
     public Identity identity() {
         return identity;
+    }
+
+    @Override
+    public @Nullable Identity lastJoined() {
+        return lastJoined;
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.rowlock.client.GroupConfig;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.consumer.ConsumerMembership.Identity;
-import io.rowlock.client.internal.consumer.CoordinatorClient;
+import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.protocol.ErrorCode;

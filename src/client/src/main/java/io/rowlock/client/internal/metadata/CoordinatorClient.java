@@ -1,9 +1,8 @@
-package io.rowlock.client.internal.consumer;
+package io.rowlock.client.internal.metadata;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.RetriableClientException;
-import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.BrokerConnection;
 import io.rowlock.client.internal.network.ClientApi;
@@ -16,16 +15,20 @@ import io.rowlock.protocol.message.FindCoordinatorResponse.Coordinator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a group's coordinator, follows it when it moves, and sends requests to it. Confined to the client's event loop.
+ * Finds the coordinator of a group or a transactional id, follows it when it moves, and sends requests to it.
+ * Confined to the client's event loop.
  */
 public final class CoordinatorClient {
 
     private static final byte GROUP = 0;
+    private static final byte TRANSACTION = 1;
 
-    private final String groupId;
+    private final byte keyType;
+    private final String key;
     private final ClientConfig config;
     private final ClientMetadata cluster;
     /** Null until a request needs it. */
@@ -33,26 +36,46 @@ public final class CoordinatorClient {
     /** The broker that got the FindCoordinator request. */
     private @Nullable BrokerConnection source;
 
-    public CoordinatorClient(String groupId, ClientConfig config, ClientMetadata cluster) {
-        this.groupId = groupId;
+    private CoordinatorClient(byte keyType, String key, ClientConfig config, ClientMetadata cluster) {
+        this.keyType = keyType;
+        this.key = key;
         this.config = config;
         this.cluster = cluster;
     }
 
-    String groupId() {
-        return groupId;
+    public static CoordinatorClient ofGroup(String groupId, ClientConfig config, ClientMetadata cluster) {
+        return new CoordinatorClient(GROUP, groupId, config, cluster);
+    }
+
+    public static CoordinatorClient ofTransactions(
+            String transactionalId, ClientConfig config, ClientMetadata cluster) {
+        return new CoordinatorClient(TRANSACTION, transactionalId, config, cluster);
+    }
+
+    /** Returns the group id or the transactional id. */
+    public String key() {
+        return key;
+    }
+
+    private String subject() {
+        return (keyType == GROUP ? "group " : "transactional id ") + key;
     }
 
     /** Makes one attempt. See {@link BrokerConnection#send}. */
     public <R extends ApiMessage> CompletionStage<R> send(
             ClientApi api, ApiMessage request, Class<R> type, Duration limit, ConnectionTag tag) {
+        return call(tag, connection -> connection.send(api, request, type, limit));
+    }
+
+    /** Makes one attempt of an operation on the connection to the coordinator. */
+    public <R> CompletionStage<R> call(ConnectionTag tag, Function<BrokerConnection, CompletionStage<R>> operation) {
         CompletionStage<BrokerAddress> found = address;
         if (found == null) {
             found = findCoordinator();
             address = found;
         }
         CompletionStage<BrokerAddress> used = found;
-        return found.thenCompose(where -> cluster.connection(where, tag).send(api, request, type, limit))
+        return found.thenCompose(where -> operation.apply(cluster.connection(where, tag)))
                 .whenComplete((response, failure) -> {
                     // After any failure, the next request looks up the coordinator again.
                     if (failure != null && address == used) {
@@ -71,7 +94,7 @@ public final class CoordinatorClient {
 
     private CompletionStage<BrokerAddress> findCoordinator() {
         FindCoordinatorRequest request =
-                new FindCoordinatorRequest().setKeyType(GROUP).setCoordinatorKeys(List.of(groupId));
+                new FindCoordinatorRequest().setKeyType(keyType).setCoordinatorKeys(List.of(key));
         BrokerConnection broker = cluster.anyNode();
         source = broker;
         return broker.send(ClientApi.FIND_COORDINATOR, request, FindCoordinatorResponse.class, config.requestTimeout())
@@ -80,7 +103,7 @@ public final class CoordinatorClient {
 
     private BrokerAddress address(FindCoordinatorResponse response) {
         if (response.coordinators().isEmpty()) {
-            throw new RetriableClientException("no broker knows the coordinator of group " + groupId, null);
+            throw new RetriableClientException("no broker knows the coordinator of " + subject(), null);
         }
         Coordinator coordinator = response.coordinators().get(0);
         ErrorCode error = ErrorCode.forCode(coordinator.errorCode());
@@ -98,7 +121,7 @@ public final class CoordinatorClient {
         if (error == ErrorCode.NOT_COORDINATOR || error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
             markCoordinatorUnknown();
         }
-        String message = "group " + groupId + ": " + error + ", " + error.defaultMessage();
+        String message = subject() + ": " + error + ", " + error.defaultMessage();
         return error.isRetriable()
                         || error == ErrorCode.REBALANCE_IN_PROGRESS
                         || error == ErrorCode.UNKNOWN_SERVER_ERROR
