@@ -5,6 +5,7 @@ import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.commit.CheckpointEntry;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.support.ApiAccess;
+import io.rowlock.connector.transaction.PartitionLeases.Lease;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.providers.MetadataInjectableMessage;
 import io.smallrye.reactive.messaging.providers.locals.ContextAwareMessage;
@@ -113,8 +114,13 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
 
         @Override
         public <K, T> IncomingKafkaRecordMetadata<K, T> recordMetadata(
-                IncomingRecord record, String channel, RecordDecoder decoder, @Nullable K key, @Nullable T value) {
-            return new IncomingKafkaRecordMetadata<>(record, channel, decoder, key, value);
+                IncomingRecord record,
+                String channel,
+                RecordDecoder decoder,
+                Lease lease,
+                @Nullable K key,
+                @Nullable T value) {
+            return new IncomingKafkaRecordMetadata<>(record, channel, decoder, lease, key, value);
         }
 
         @Override
@@ -141,6 +147,11 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
         @Override
         public IncomingRecord recordOf(IncomingKafkaRecordMetadata<?, ?> metadata) {
             return metadata.source();
+        }
+
+        @Override
+        public Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> metadata) {
+            return metadata.lease();
         }
 
         @Override

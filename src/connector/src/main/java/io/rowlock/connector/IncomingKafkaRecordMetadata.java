@@ -3,6 +3,7 @@ package io.rowlock.connector;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.transaction.PartitionLeases.Lease;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -16,14 +17,21 @@ public final class IncomingKafkaRecordMetadata<K, T> {
     private final IncomingRecord source;
     private final String channel;
     private final RecordDecoder decoder;
+    private final Lease lease;
     private final @Nullable K key;
     private final @Nullable T value;
 
     IncomingKafkaRecordMetadata(
-            IncomingRecord source, String channel, RecordDecoder decoder, @Nullable K key, @Nullable T value) {
+            IncomingRecord source,
+            String channel,
+            RecordDecoder decoder,
+            Lease lease,
+            @Nullable K key,
+            @Nullable T value) {
         this.source = source;
         this.channel = channel;
         this.decoder = decoder;
+        this.lease = lease;
         this.key = key;
         this.value = value;
     }
@@ -79,6 +87,10 @@ public final class IncomingKafkaRecordMetadata<K, T> {
 
     IncomingRecord source() {
         return source;
+    }
+
+    Lease lease() {
+        return lease;
     }
 
     RecordDecoder decoder() {

@@ -82,7 +82,7 @@ final class MigrationCheck {
                 "Implement io.rowlock.client.RebalanceListener");
     }
 
-    /** @throws IllegalArgumentException if the channel is injected as a transactional emitter */
+    /** @throws IllegalArgumentException if the channel is injected as SmallRye's transactional emitter */
     void checkOutgoing(String channel) {
         warnOfBeans(
                 "org.apache.kafka.clients.producer.ProducerInterceptor",
@@ -92,7 +92,7 @@ final class MigrationCheck {
                 && signatures.injectedTypes(channel).stream()
                         .anyMatch(type -> type.getTypeName().startsWith(TRANSACTIONS))) {
             throw new IllegalArgumentException("Channel " + channel + ": the connector rowlock does not support "
-                    + TRANSACTIONS + " yet. Use an Emitter, or keep connector=smallrye-kafka for this channel");
+                    + TRANSACTIONS + ". Import io.rowlock.connector.KafkaTransactions instead");
         }
     }
 

@@ -15,6 +15,7 @@ import io.rowlock.connector.incoming.Broadcast;
 import io.rowlock.connector.incoming.IncomingChannel;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.outgoing.OutgoingChannel;
+import io.rowlock.connector.transaction.ChannelTransactions;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
@@ -109,6 +110,18 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         OutgoingChannel channel = new OutgoingChannel(vertx(), settings, resolved.attributes(), telemetry(), beans);
         outgoing.add(channel);
         return channel.subscriber();
+    }
+
+    /** @throws IllegalArgumentException unless this connector has such an outgoing channel with a {@code transactional.id} */
+    ChannelTransactions transactions(String channel) {
+        return outgoing.stream()
+                .filter(each -> each.name().equals(channel))
+                .flatMap(each -> each.transactions().stream())
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "Channel " + channel
+                                        + ": io.rowlock.connector.KafkaTransactions needs an outgoing channel with connector=rowlock and a transactional.id"));
     }
 
     private ResolvedConfig resolve(Config config, Direction direction) {

@@ -111,6 +111,12 @@ public final class AttributeCheck {
         String name = attribute.name();
         ConnectorAttribute declared = own.get(name);
         if (declared != null) {
+            if (name.equals("transactional.id")
+                    && attribute.scope() != Scope.CHANNEL
+                    && !attribute.value().isBlank()) {
+                throw rejection(attribute + "=" + attribute.value().strip()
+                        + " must be set for one channel, because channels with the same id fence each other");
+            }
             return attribute.scope() != Scope.INHERITED || acceptInherited(attribute, declared);
         }
         if (ofOtherDirection.containsKey(name) && !RUNTIME_ATTRIBUTES.contains(name)) {

@@ -159,7 +159,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "long",
         direction = OUTGOING,
         defaultValue = "1024",
-        description = "The maximum number of messages that wait for the broker's acknowledgment. 0 means 100,000")
+        description =
+                "The maximum number of messages that wait for the broker's acknowledgment. 0 means 100,000, which is also the limit of a transactional channel")
 @ConnectorAttribute(
         name = "close-timeout",
         type = "int",
@@ -184,6 +185,18 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         direction = OUTGOING,
         defaultValue = "",
         description = "A comma-separated list of headers to copy from the incoming record to the outgoing record")
+@ConnectorAttribute(
+        name = "transactional.id",
+        type = "string",
+        direction = OUTGOING,
+        description =
+                "Makes the channel transactional, for `KafkaTransactions`. Each channel of each running instance needs its own id, which should stay the same across restarts")
+@ConnectorAttribute(
+        name = "transaction.timeout.ms",
+        type = "int",
+        direction = OUTGOING,
+        defaultValue = "60000",
+        description = "How long a transaction may stay open before the broker aborts it")
 @ConnectorAttribute(
         name = "reply.topic",
         type = "string",

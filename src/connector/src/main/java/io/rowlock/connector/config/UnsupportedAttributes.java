@@ -54,8 +54,7 @@ final class UnsupportedAttributes {
                 "dead-letter-queue.key.serializer dead-letter-queue.value.serializer dead-letter-queue.producer-client-id");
         withoutEffect("every failure to save a state is logged", "checkpoint.unsynced-state-max-age.ms");
         withoutEffect("the consumer always fetches from the partition leader", "client.rack");
-        withoutEffect(
-                "transactions are not supported yet", "transaction.timeout.ms transaction.two.phase.commit.enable");
+        withoutEffect("the producer always commits in one phase", "transaction.two.phase.commit.enable");
         withoutEffect(
                 "each codec uses its default level",
                 "compression.gzip.level compression.lz4.level compression.zstd.level");
@@ -101,7 +100,6 @@ final class UnsupportedAttributes {
             new Missing("config.providers*", INCOMING_AND_OUTGOING, "", false, ""),
             new Missing("group.protocol", INCOMING, "classic", false, ""),
             new Missing("reply.*", OUTGOING, "", false, ""),
-            new Missing("transactional.id", OUTGOING, "", true, ""),
             new Missing("partitioner.class", OUTGOING, "", true, ""));
 
     private UnsupportedAttributes() {}

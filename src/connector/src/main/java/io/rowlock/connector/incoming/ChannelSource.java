@@ -18,6 +18,8 @@ import io.rowlock.connector.serde.RecordDecoder.Decoded;
 import io.rowlock.connector.support.ApiAccess;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
+import io.rowlock.connector.transaction.PartitionLeases;
+import io.rowlock.connector.transaction.PartitionLeases.Lease;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.TracingMetadata;
@@ -55,11 +57,12 @@ final class ChannelSource {
     private record Batch(
             List<IncomingRecord> records,
             Map<TopicPartition, PartitionAckTracker> partitions,
+            Map<TopicPartition, Lease> leases,
             Function<IncomingRecord, Decoded> decoder) {}
 
     /** A record of an assigned partition that is tracked and ready for delivery. */
     private record AdmittedRecord(
-            IncomingRecord record, DeliveredRecord delivery, Function<IncomingRecord, Decoded> decoder) {}
+            IncomingRecord record, DeliveredRecord delivery, Lease lease, Function<IncomingRecord, Decoded> decoder) {}
 
     /**
      * Creates a message only on demand, because its partition may be revoked until then. Yields null for no message.
@@ -68,11 +71,13 @@ final class ChannelSource {
 
     private final Shared shared;
     private final ChannelCommitter committer;
+    private final PartitionLeases leases;
     private final Consumer consumer;
 
-    ChannelSource(Shared shared, ChannelCommitter committer, Consumer consumer) {
+    ChannelSource(Shared shared, ChannelCommitter committer, PartitionLeases leases, Consumer consumer) {
         this.shared = shared;
         this.committer = committer;
+        this.leases = leases;
         this.consumer = consumer;
     }
 
@@ -155,7 +160,7 @@ final class ChannelSource {
     private Multi<Batch> batches(int recordsMax) {
         return consumer.batches(recordsMax)
                 // Runs on the client's event loop, where the assignment changes.
-                .map(records -> new Batch(records, committer.partitions(), shared.decoder()::decode))
+                .map(records -> new Batch(records, committer.partitions(), leases.current(), shared.decoder()::decode))
                 .onItem()
                 .transformToUniAndConcatenate(
                         batch -> Uni.createFrom().item(batch).emitOn(shared.context()))
@@ -171,7 +176,7 @@ final class ChannelSource {
         return batches.onItem()
                 .transformToUniAndConcatenate(batch -> shared.decoder()
                         .decodeOnWorker(batch.records())
-                        .map(results -> new Batch(batch.records(), batch.partitions(), results))
+                        .map(results -> new Batch(batch.records(), batch.partitions(), batch.leases(), results))
                         .onFailure()
                         .invoke(shared.failChannel())
                         .emitOn(shared.context()));
@@ -182,10 +187,11 @@ final class ChannelSource {
         return admitted == null ? Uni.createFrom().nullItem() : message(admitted, () -> {});
     }
 
-    /** Starts tracking a record. Returns null if its partition is revoked, or if the previous owner acknowledged it. */
+    /** Starts tracking a record. Returns null if its partition is revoked or rewound, or if the previous owner acknowledged it. */
     private @Nullable AdmittedRecord admit(IncomingRecord record, Batch batch) {
         PartitionAckTracker partition = batch.partitions().get(record.topicPartition());
-        if (partition == null || partition.isRevoked()) {
+        Lease lease = batch.leases().get(record.topicPartition());
+        if (partition == null || partition.isRevoked() || lease == null || !lease.isCurrent()) {
             return null;
         }
         boolean wasDoneBefore = partition.wasAckedByPreviousOwner(record.offset());
@@ -194,7 +200,7 @@ final class ChannelSource {
             delivery.markDone();
             return null;
         }
-        return new AdmittedRecord(record, delivery, batch.decoder());
+        return new AdmittedRecord(record, delivery, lease, batch.decoder());
     }
 
     /**
@@ -235,7 +241,7 @@ final class ChannelSource {
         Object key = decoded.key();
         Object value = decoded.value();
         IncomingKafkaRecordMetadata<Object, Object> source =
-                ApiAccess.get().recordMetadata(unwrapped, shared.channel(), decoder, key, value);
+                ApiAccess.get().recordMetadata(unwrapped, shared.channel(), decoder, admitted.lease(), key, value);
         List<Object> metadata = new ArrayList<>(List.of(source, shared.context().newContext()));
         metadata.addAll(handlerMetadata);
         if (ForeignTypes.HAS_SMALLRYE_METADATA && shared.addsSmallRyeMetadata()) {

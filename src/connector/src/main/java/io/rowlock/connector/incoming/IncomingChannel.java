@@ -24,6 +24,7 @@ import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.AuxiliaryTopics;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
+import io.rowlock.connector.transaction.PartitionLeases;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.smallrye.mutiny.Multi;
@@ -142,7 +143,15 @@ public final class IncomingChannel {
                 commits,
                 handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
         ConsumerConfig settings = ClientConfigMapper.consumer(config, group).withAutoOffsetReset(reset);
-        return new ChannelSource(shared, commits, client.consumer(settings, subscription, listener));
+        PartitionLeases leases = new PartitionLeases(
+                client.eventLoop(),
+                PartitionLeases.obstacle(config, configuredGroup(config).isPresent()),
+                this::fail);
+        return new ChannelSource(
+                shared,
+                commits,
+                leases,
+                client.consumer(settings, subscription, new ChainedRebalanceListener(leases, listener)));
     }
 
     public static Optional<String> configuredGroup(ConnectorAttributesIncomingConfiguration config) {

@@ -6,6 +6,7 @@ import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.Producer;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.client.SentRecord;
+import io.rowlock.client.TransactionConfig;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
@@ -15,6 +16,7 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.connector.transaction.ChannelTransactions;
 import io.rowlock.ports.SystemClock;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.OutgoingMessageMetadata;
@@ -23,6 +25,7 @@ import io.smallrye.reactive.messaging.providers.helpers.SenderProcessor;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
@@ -43,6 +46,10 @@ public final class OutgoingChannel {
     private final String name;
     private final RowlockClient client;
     private final Producer producer;
+
+    /** Replaces the producer if the channel has a {@code transactional.id}. */
+    private final @Nullable ChannelTransactions transactions;
+
     private final SerdeWorker worker;
     private final RecordEncoder encoder;
     private final ChannelTracing tracing;
@@ -70,7 +77,17 @@ public final class OutgoingChannel {
         producer = client.producer(ClientConfigMapper.producer(config));
         context = new ChannelContext(vertx);
         health = new ChannelHealth(config, client);
-        long limit = config.getMaxInflightMessages();
+        transactions = config.getTransactionalId()
+                .map(id -> new ChannelTransactions(
+                        name,
+                        client.transactionalProducer(
+                                ClientConfigMapper.producer(config),
+                                TransactionConfig.of(id)
+                                        .withTimeout(Duration.ofMillis(config.getTransactionTimeoutMs()))),
+                        health))
+                .orElse(null);
+        // The work of a transaction cannot wait for its sends, so a lower limit would overflow the emitter.
+        long limit = transactions == null ? config.getMaxInflightMessages() : 0;
         sender = new SenderProcessor(limit <= 0 ? IN_FLIGHT_MAX : limit, true, this::send);
     }
 
@@ -95,7 +112,8 @@ public final class OutgoingChannel {
         }
         Context trace = tracing.startSend(message, record, caller);
         long begin = metrics.now();
-        Uni<SentRecord> sending = producer.send(tracing.withTraceHeaders(record, trace))
+        OutgoingRecord traced = tracing.withTraceHeaders(record, trace);
+        Uni<SentRecord> sending = (transactions == null ? producer.send(traced) : transactions.send(message, traced))
                 .onTermination()
                 .invoke((sent, failure, isCancelled) -> {
                     ChannelTracing.endSend(trace, failure);
@@ -136,9 +154,17 @@ public final class OutgoingChannel {
     public Uni<Void> close() {
         sender.cancel();
         return worker.close(closeTimeout)
-                .chain(() -> producer.close(closeTimeout))
+                .chain(() -> transactions == null ? producer.close(closeTimeout) : transactions.close(closeTimeout))
                 .onItemOrFailure()
                 .transformToUni((done, failure) -> client.close());
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Optional<ChannelTransactions> transactions() {
+        return Optional.ofNullable(transactions);
     }
 
     public ChannelHealth health() {

@@ -8,6 +8,7 @@ import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.commit.CheckpointEntry;
 import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.transaction.PartitionLeases.Lease;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +49,12 @@ public abstract class ApiAccess {
             BiFunction<Throwable, Metadata, CompletionStage<Void>> nack);
 
     public abstract <K, T> IncomingKafkaRecordMetadata<K, T> recordMetadata(
-            IncomingRecord record, String channel, RecordDecoder decoder, @Nullable K key, @Nullable T value);
+            IncomingRecord record,
+            String channel,
+            RecordDecoder decoder,
+            Lease lease,
+            @Nullable K key,
+            @Nullable T value);
 
     public abstract <K, T> IncomingKafkaRecordBatchMetadata<K, T> batchMetadata(
             List<IncomingKafkaRecordMetadata<K, T>> records);
@@ -62,6 +68,9 @@ public abstract class ApiAccess {
 
     /** Returns the record with its key and value as bytes. */
     public abstract IncomingRecord recordOf(IncomingKafkaRecordMetadata<?, ?> metadata);
+
+    /** Returns the lease under which the record was read. */
+    public abstract Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> metadata);
 
     /** Returns the decoder of the record's channel. */
     public abstract RecordDecoder decoderOf(IncomingKafkaRecordMetadata<?, ?> metadata);

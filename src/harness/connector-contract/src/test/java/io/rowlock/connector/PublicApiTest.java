@@ -47,6 +47,7 @@ class PublicApiTest {
                         "IncomingKafkaRecordBatchMetadata",
                         "IncomingKafkaRecordMetadata",
                         "KafkaRequestReply",
+                        "KafkaTransactions",
                         "KeyValueFromKafkaRecordExtractor",
                         "OutgoingKafkaRecordMetadata",
                         "ProducerRecord",
@@ -54,6 +55,7 @@ class PublicApiTest {
                         "SerializationException",
                         "SerializationFailureHandler",
                         "Serializer",
+                        "TransactionalEmitter",
                         "package-info");
     }
 
