@@ -50,6 +50,19 @@
           <artifactId>kafka-clients</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Kafka's own readers are the reference for the transaction index and producer snapshots. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-storage</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>com.google.jimfs</groupId>
           <artifactId>jimfs</artifactId>

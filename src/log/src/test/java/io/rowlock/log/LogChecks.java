@@ -41,6 +41,13 @@ final class LogChecks {
         epochs();
         timestamps();
         producers();
+        transactions();
+    }
+
+    private void transactions() throws IOException {
+        long before = Math.min(model.highWatermark, model.end);
+        model.highWatermark = before + random.nextInt((int) (model.end - before) + 1);
+        model.transactions().check(log, model.start, model.highWatermark, random);
     }
 
     private void content() throws IOException {

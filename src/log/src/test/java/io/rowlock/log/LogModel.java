@@ -33,6 +33,9 @@ final class LogModel {
     long start;
     long end;
 
+    /** The highest offset that the log was given as its high watermark. */
+    long highWatermark;
+
     void append(ByteBuf assigned) {
         byte[] bytes = new byte[assigned.readableBytes()];
         assigned.getBytes(assigned.readerIndex(), bytes);
@@ -45,6 +48,13 @@ final class LogModel {
     void truncate(long offset) {
         batches.removeIf(batch -> batch.header.nextOffset() > offset);
         end = offset;
+        highWatermark = Math.min(highWatermark, offset);
+    }
+
+    TransactionModel transactions() {
+        TransactionModel transactions = new TransactionModel();
+        batches.forEach(batch -> transactions.append(batch.header));
+        return transactions;
     }
 
     /** The end of the batch before the one that holds {@code offset}. */
@@ -91,7 +101,9 @@ final class LogModel {
                     ofOne.clear();
                 }
                 ofOne.add(batch);
-                if (ofOne.size() > ProducerEntry.MAX_BATCHES) {
+                if (batch.header.isControl()) {
+                    recent.remove(batch.header.producerId());
+                } else if (ofOne.size() > ProducerEntry.MAX_BATCHES) {
                     ofOne.remove();
                 }
             }

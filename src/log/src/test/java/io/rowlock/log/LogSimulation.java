@@ -30,13 +30,15 @@ import java.util.Map;
 
 /**
  * Runs random operations and crashes on one log, as the seed decides. After every start, all durable records must
- * exist. The log must be a byte-exact prefix of the writes, with matching epochs, producers, timestamps and positions.
+ * exist. The log must be a byte-exact prefix of the writes, with matching epochs, producers, timestamps, positions
+ * and transactions.
  */
 final class LogSimulation {
 
     private static final int PRODUCERS = 3;
 
     private final SimulatedLog sim;
+    private final boolean transactional;
     private int mostSegmentBytes;
     private boolean truncatedWhileSyncing;
 
@@ -49,6 +51,7 @@ final class LogSimulation {
     LogSimulation(long seed, SimulatedDiskFault fault, Disk disk, Path root) {
         this.sim = new SimulatedLog(seed, fault, disk, root);
         this.mostSegmentBytes = sim.config.segmentBytes();
+        this.transactional = sim.random.chance(500);
     }
 
     /** Runs {@code steps} random operations and returns the event counts. */
@@ -130,15 +133,20 @@ final class LogSimulation {
         PartitionLog current = sim.log();
         int count = 1 + sim.random.nextInt(4);
         List<ByteBuf> staged = new ArrayList<>();
+        TransactionModel transactions = sim.model.transactions();
         for (int i = 0; i < count; i++) {
-            ByteBuf batch = nextBatch();
-            StageResult result = current.stage(batch, sim.epoch, AppendOrigin.CLIENT);
+            boolean marker = transactional && sim.random.chance(300);
+            ByteBuf batch =
+                    marker ? transactions.nextMarker(sim.random, sim.clock.wallMillis()) : nextBatch(transactions);
+            StageResult result =
+                    current.stage(batch, sim.epoch, marker ? AppendOrigin.COORDINATOR : AppendOrigin.CLIENT);
             if (result instanceof Rejected rejected && rejected.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
                 // The producer's state was lost, so its first batch is rejected once.
                 result = current.stage(batch, sim.epoch, AppendOrigin.CLIENT);
             }
             if (result instanceof Staged) {
                 staged.add(batch);
+                transactions.append(new RecordBatch(batch));
                 sim.unconfirmedBatches.add(toArray(batch));
             } else {
                 assertThat(batch.readableBytes()).as(result.toString()).isGreaterThan(sim.config.segmentBytes());
@@ -179,11 +187,13 @@ final class LogSimulation {
         }
     }
 
-    private ByteBuf nextBatch() {
+    private ByteBuf nextBatch(TransactionModel transactions) {
         CompressionType type = sim.random.chance(900) ? CompressionType.NONE : CompressionType.GZIP;
         RecordBatchBuilder builder = new RecordBatchBuilder(type);
         int count = 1 + sim.random.nextInt(5);
-        if (sim.random.chance(500)) {
+        if (transactional && sim.random.chance(600)) {
+            transactions.continueTransaction(builder, sim.random);
+        } else if (sim.random.chance(500)) {
             long id = sim.random.nextInt(PRODUCERS);
             int sequence = pendingSequence(id);
             builder.producer(id, (short) 0, sequence);

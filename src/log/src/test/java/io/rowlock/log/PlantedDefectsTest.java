@@ -2,6 +2,7 @@ package io.rowlock.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.log.compaction.MutantCompaction;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
 import java.io.IOException;
@@ -79,12 +80,49 @@ class PlantedDefectsTest {
                         "if (names.isEmpty()) {"));
     }
 
+    @Test
+    void theTransactionIndexIsNotSynced() throws ReflectiveOperationException, IOException {
+        assertFound(
+                "an unsynced transaction index",
+                mutant("segment.SegmentFileSet", "syncIndex(LogFiles.transactionIndex(directory, baseOffset));", ""));
+    }
+
+    @Test
+    void aTruncationDropsTheTransactionIndex() throws ReflectiveOperationException, IOException {
+        assertFound(
+                "a dropped transaction index",
+                mutant(
+                        "SegmentTruncator",
+                        "restoreTransactionIndex(aborted);",
+                        "restoreTransactionIndex(TransactionIndexEntries.EMPTY);"));
+    }
+
+    @Test
+    void anUnreplicatedMarkerEndsItsTransaction() throws ReflectiveOperationException, IOException {
+        assertFound(
+                "a marker above the high watermark",
+                mutant("producer.ProducerState", "snapshot.unreplicated().forEach(unreplicated::add);", ""));
+    }
+
+    @Test
+    void theCleanerTakesAbortedRecordsForCommitted() throws ReflectiveOperationException, IOException {
+        assertFound(
+                "a key that an aborted record replaced",
+                MutantCompaction.class,
+                mutant("compaction.OffsetMapBuilder", " && !transactions.isAborted(header)", ""));
+    }
+
     private static Mutant mutant(String className, String from, String to) throws IOException {
         return new Mutant("io.rowlock.log", new Mutant.Change(className, from, to));
     }
 
     private static void assertFound(String defect, Mutant mutant) throws ReflectiveOperationException {
-        LongPredicate goesWrong = mutant.create(MutantHistory.class, LongPredicate.class);
+        assertFound(defect, MutantHistory.class, mutant);
+    }
+
+    private static void assertFound(String defect, Class<? extends LongPredicate> history, Mutant mutant)
+            throws ReflectiveOperationException {
+        LongPredicate goesWrong = mutant.create(history, LongPredicate.class);
         long seed = 0;
         while (seed < HISTORIES && !goesWrong.test(seed)) {
             seed++;

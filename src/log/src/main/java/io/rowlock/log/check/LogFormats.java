@@ -23,6 +23,7 @@ public final class LogFormats {
 
     public static final String INDEX = LogFiles.INDEX;
     public static final String TIME_INDEX = LogFiles.TIME_INDEX;
+    public static final String TRANSACTION_INDEX = LogFiles.TRANSACTION_INDEX;
     public static final String SNAPSHOT = LogFiles.SNAPSHOT;
 
     /** File names in a partition's directory. */

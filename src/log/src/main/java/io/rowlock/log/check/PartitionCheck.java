@@ -180,7 +180,8 @@ final class PartitionCheck {
         if (snapshot >= 0) {
             checkSnapshot(file, snapshot);
         } else if (ofMissingSegment(name, LogFormats.INDEX, bases)
-                || ofMissingSegment(name, LogFormats.TIME_INDEX, bases)) {
+                || ofMissingSegment(name, LogFormats.TIME_INDEX, bases)
+                || ofMissingSegment(name, LogFormats.TRANSACTION_INDEX, bases)) {
             findings.add(Finding.note(file, -1, -1, "its segment is gone; the next start removes it"));
         } else if (name.equals(LogFormats.SYNC_FAILED)) {
             findings.add(Finding.note(
@@ -208,7 +209,8 @@ final class PartitionCheck {
                 || name.equals(LogFormats.METADATA)
                 || LogFormats.offsetOf(name, LogFormats.LOG) >= 0
                 || LogFormats.offsetOf(name, LogFormats.INDEX) >= 0
-                || LogFormats.offsetOf(name, LogFormats.TIME_INDEX) >= 0;
+                || LogFormats.offsetOf(name, LogFormats.TIME_INDEX) >= 0
+                || LogFormats.offsetOf(name, LogFormats.TRANSACTION_INDEX) >= 0;
     }
 
     private void checkSnapshot(Path file, long offset) {

@@ -17,6 +17,9 @@ final class SegmentCheck {
             "copy the directory; then restore it from a replica or a backup, or truncate the file at this position and remove all later segments, which loses all later records";
     private static final String REBUILD = "delete this file while the node is stopped: the next start rebuilds it";
 
+    private static final String REBUILD_ALL =
+            "delete the segment's .index file while the node is stopped: the next start rebuilds all its indexes";
+
     private final Disk disk;
     private final Path directory;
     private final long baseOffset;
@@ -61,10 +64,12 @@ final class SegmentCheck {
         Path log = LogFormats.file(directory, baseOffset, LogFormats.LOG);
         IndexCheck.Offsets index = new IndexCheck.Offsets(content(LogFormats.INDEX), baseOffset);
         IndexCheck.Times times = new IndexCheck.Times(content(LogFormats.TIME_INDEX), baseOffset);
+        TransactionIndexCheck transactions = new TransactionIndexCheck(transactionIndex());
         long size = 0;
         try (DiskFile file = disk.openForRead(log)) {
             size = file.size();
-            walk(log, new SegmentWalk(file, size, baseOffset, nextBaseOffset), index, times);
+            walk(log, new SegmentWalk(file, size, baseOffset, nextBaseOffset), index, times, transactions);
+            reportTransactionProblem(transactions.end(endOffset));
             index.end();
             times.end();
             reportIndexProblem(LogFormats.INDEX, index);
@@ -105,7 +110,9 @@ final class SegmentCheck {
         return new byte[0];
     }
 
-    private void walk(Path log, SegmentWalk walk, IndexCheck index, IndexCheck times) throws IOException {
+    private void walk(
+            Path log, SegmentWalk walk, IndexCheck index, IndexCheck times, TransactionIndexCheck transactions)
+            throws IOException {
         while (!walk.atEnd()) {
             long position = walk.position();
             RecordBatch batch = walk.next();
@@ -113,6 +120,7 @@ final class SegmentCheck {
                 addBatch(log, batch, position);
                 index.batch(batch, position);
                 times.batch(batch, position);
+                transactions.batch(batch);
             } else {
                 report(log, walk, position);
             }
@@ -181,6 +189,32 @@ final class SegmentCheck {
                         ? Finding.damage(file, index.position(), offset, problem, REBUILD)
                         : Finding.note(
                                 file, index.position(), offset, problem + "; the next start rebuilds it from there"));
+    }
+
+    /** Only a segment with an aborted transaction has this file. */
+    private byte[] transactionIndex() {
+        Path file = LogFormats.file(directory, baseOffset, LogFormats.TRANSACTION_INDEX);
+        try {
+            return disk.exists(file) ? disk.readAll(file) : new byte[0];
+        } catch (IOException e) {
+            findings.add(PartitionCheck.unreadable(file, e));
+            return new byte[0];
+        }
+    }
+
+    private void reportTransactionProblem(TransactionIndexCheck.@Nullable Problem problem) {
+        if (problem != null) {
+            Path file = LogFormats.file(directory, baseOffset, LogFormats.TRANSACTION_INDEX);
+            boolean trusted = problem.offset() < syncedOffset || nextBaseOffset <= syncedOffset;
+            findings.add(
+                    trusted
+                            ? Finding.damage(file, problem.position(), problem.offset(), problem.text(), REBUILD_ALL)
+                            : Finding.note(
+                                    file,
+                                    problem.position(),
+                                    problem.offset(),
+                                    problem.text() + "; the next start rebuilds it"));
+        }
     }
 
     private void checkLastTimestamp(IndexCheck.Times times) {

@@ -8,9 +8,11 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.log.LogView;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.ReadResult.FetchSlice;
+import io.rowlock.log.TransactionModel;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
+import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ final class CompactionModel {
 
     final NavigableMap<Long, Written> written = new TreeMap<>();
 
+    final TransactionModel transactions = new TransactionModel();
+
     /** Below this offset a compaction has ended. */
     private long cleanedUntil;
 
@@ -37,6 +41,7 @@ final class CompactionModel {
     private final NavigableMap<Long, Long> cleanedAt = new TreeMap<>();
 
     void append(RecordBatch batch) throws InvalidRecordsException {
+        transactions.append(batch);
         try (RecordReader reader = RecordReader.open(batch, 1 << 20)) {
             while (reader.next()) {
                 written.put(reader.offset(), new Written(text(reader.key()), text(reader.value()), reader.timestamp()));
@@ -51,6 +56,7 @@ final class CompactionModel {
     /** The log ends here: what was written behind is gone. */
     void cut(long end) {
         written.tailMap(end, true).clear();
+        transactions.truncate(end);
     }
 
     /** The log was made to begin here. */
@@ -77,7 +83,9 @@ final class CompactionModel {
         Map<String, Long> last = new HashMap<>();
         Map<String, Long> lastCleaned = new HashMap<>();
         written.forEach((offset, record) -> {
-            if (record.key() != null) {
+            if (record.key() != null
+                    && !transactions.isMarker(offset)
+                    && transactions.outcome(offset) == TransactionModel.Outcome.COMMITTED) {
                 last.put(record.key(), offset);
                 if (offset < cleanedUntil) {
                     lastCleaned.put(record.key(), offset);
@@ -86,10 +94,19 @@ final class CompactionModel {
         });
         written.tailMap(view.logStartOffset(), true).forEach((offset, record) -> {
             String key = record.key();
-            if (held.containsKey(offset)) {
+            if (transactions.isMarker(offset)) {
+                assertThat(held.containsKey(offset)
+                                || nowMillis >= cleanedAt.getOrDefault(offset, nowMillis) + deleteRetention)
+                        .as("marker %d", offset)
+                        .isTrue();
+            } else if (transactions.outcome(offset) == TransactionModel.Outcome.OPEN) {
+                assertThat(held).as("an open transaction").containsKey(offset);
+            } else if (held.containsKey(offset)) {
                 boolean stale = offset >= startMax
                         && offset < cleanedUntil
-                        && (key == null || lastCleaned.getOrDefault(key, offset) > offset);
+                        && (key == null
+                                || transactions.outcome(offset) == TransactionModel.Outcome.ABORTED
+                                || lastCleaned.getOrDefault(key, offset) > offset);
                 assertThat(stale)
                         .as("offset %d is there after a compaction to %d", offset, cleanedUntil)
                         .isFalse();
@@ -104,6 +121,12 @@ final class CompactionModel {
             }
         });
         return held;
+    }
+
+    /** Checks the last stable offset and the aborted transactions that fetches return. */
+    void checkTransactions(PartitionLog log, SimRandom random) throws IOException {
+        transactions.check(
+                log, Math.max(startMax, log.view().logStartOffset()), log.view().logEndOffset(), random);
     }
 
     /** All records from the log's start on; batches are whole, valid, and in order without gaps between segments. */

@@ -16,6 +16,7 @@ import io.rowlock.log.compaction.CompactionModel.Written;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.segment.SegmentDeletion;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
@@ -56,6 +57,7 @@ final class CompactionSimulation {
     private final LogConfig config;
     private final int keys;
     private final long mapBytes;
+    private final boolean transactional;
     private final CompactionModel model = new CompactionModel();
     private final Map<Long, Integer> sequences = new HashMap<>();
     private final Map<Long, Long> lastOffsets = new HashMap<>();
@@ -80,6 +82,7 @@ final class CompactionSimulation {
                 12 * (3 + random.nextInt(60)),
                 random.chance(200) ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME);
         keys = 1 + random.nextInt(20);
+        transactional = random.chance(500);
         mapBytes = random.chance(300) ? 64 * 24 * (3 + random.nextInt(3)) : 1 << 20;
     }
 
@@ -200,6 +203,11 @@ final class CompactionSimulation {
     private void append() throws IOException, InvalidRecordsException {
         long end = log().view().logEndOffset();
         for (int batches = 1 + random.nextInt(6); batches > 0; batches--) {
+            if (transactional && random.chance(300)) {
+                stage(model.transactions.nextMarker(random, clock.wallMillis()), AppendOrigin.COORDINATOR);
+                end++;
+                continue;
+            }
             CompressionType codec = CODECS.get(random.nextInt(CODECS.size()));
             RecordBatchBuilder builder = new RecordBatchBuilder(codec);
             int count = 1 + random.nextInt(4);
@@ -208,7 +216,9 @@ final class CompactionSimulation {
                 long timestamp = clock.wallMillis() - random.nextInt(500);
                 builder.add(timestamp, random.chance(20) ? null : key(), value);
             }
-            if (random.chance(500)) {
+            if (transactional && random.chance(600)) {
+                model.transactions.continueTransaction(builder, random);
+            } else if (random.chance(500)) {
                 long id = nextProducer + random.nextInt(3);
                 int sequence = sequences.getOrDefault(id, 0);
                 builder.producer(id, (short) 0, sequence);
@@ -216,11 +226,19 @@ final class CompactionSimulation {
                 lastOffsets.put(id, end + count - 1);
             }
             end += count;
-            ByteBuf batch = builder.build();
-            assertThat(log().stage(batch, 1, AppendOrigin.CLIENT)).isInstanceOf(StageResult.Staged.class);
-            model.append(new RecordBatch(batch));
+            stage(builder.build(), AppendOrigin.CLIENT);
         }
         log().write();
+    }
+
+    private void stage(ByteBuf batch, AppendOrigin origin) throws IOException, InvalidRecordsException {
+        StageResult result = log().stage(batch, 1, origin);
+        if (result instanceof StageResult.Rejected rejected && rejected.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+            // The producer's batches and snapshots were deleted, so its next batch is rejected once.
+            result = log().stage(batch, 1, origin);
+        }
+        assertThat(result).isInstanceOf(StageResult.Staged.class);
+        model.append(new RecordBatch(batch));
     }
 
     private void sync() throws IOException {
@@ -301,6 +319,7 @@ final class CompactionSimulation {
 
     private void check() throws IOException, InvalidRecordsException {
         NavigableMap<Long, Written> held = model.check(log(), clock.wallMillis(), DELETE_RETENTION);
+        model.checkTransactions(log(), random);
         Written newest = held.values().stream()
                 .max(Comparator.comparingLong(Written::timestamp))
                 .orElse(null);

@@ -152,6 +152,27 @@ class ProducerStateTest {
     }
 
     @Test
+    void openTransactionsAreNeverEvicted() {
+        for (long id = 100; id < 105; id++) {
+            state.append(
+                    new RecordBatch(new RecordBatchBuilder(CompressionType.NONE)
+                            .producer(id, (short) 0, 0)
+                            .transactional()
+                            .baseOffset(nextOffset++)
+                            .add(1, null, null)
+                            .build()),
+                    7);
+        }
+        for (long id = 1; id <= 10; id++) {
+            append(id, 0, 0, 1);
+        }
+        assertThat(state.active())
+                .map(ActiveProducer::producerId)
+                .containsExactlyInAnyOrder(100L, 101L, 102L, 103L, 104L, 8L, 9L, 10L);
+        assertThat(state.firstUnstableOffset()).isZero();
+    }
+
+    @Test
     void snapshotsKeepTheLastFiveBatches() {
         for (int i = 0; i < 6; i++) {
             append(ID, 2, 2 * i, 2);
