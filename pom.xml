@@ -13,6 +13,7 @@
 
   <!-- A module may use only what its own pom lists: the directions are explained in docs/design/overview.md. -->
   <modules>
+    <module>src/bom</module>
     <module>src/ports</module>
     <module>src/protocol-generator</module>
     <module>src/protocol</module>
@@ -34,6 +35,7 @@
     <module>src/harness/contract</module>
     <module>src/harness/connector-contract</module>
     <module>src/harness/deployment</module>
+    <module>src/harness/distribution</module>
     <module>src/harness/bench</module>
   </modules>
 
@@ -73,6 +75,11 @@
     <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
     <clean-plugin.version>3.4.0</clean-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
+    <flatten-plugin.version>1.7.3</flatten-plugin.version>
+    <source-plugin.version>3.3.1</source-plugin.version>
+    <javadoc-plugin.version>3.11.2</javadoc-plugin.version>
+    <install-plugin.version>3.1.4</install-plugin.version>
+    <deploy-plugin.version>3.1.4</deploy-plugin.version>
 
     <!-- The release that this build must stay compatible with: see docs/contributing/releases.md. -->
     <release.baseline>${maven.multiModuleProjectDirectory}/src/harness/release/d81aebf</release.baseline>
@@ -536,6 +543,104 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+
+    <!-- Used by src/bom/publish, which selects the modules: see docs/contributing/releases.md. -->
+    <profile>
+      <id>publish</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-install-plugin</artifactId>
+              <version>${install-plugin.version}</version>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-deploy-plugin</artifactId>
+              <version>${deploy-plugin.version}</version>
+              <configuration>
+                <!-- A failed build uploads nothing. -->
+                <deployAtEnd>true</deployAtEnd>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <!-- Published POMs have no parent, so this POM is not deployed. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>${flatten-plugin.version}</version>
+            <configuration>
+              <updatePomFile>true</updatePomFile>
+              <pomElements>
+                <name>resolve</name>
+                <description>resolve</description>
+                <profiles>remove</profiles>
+              </pomElements>
+            </configuration>
+            <executions>
+              <execution>
+                <id>self-contained-pom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>${source-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>source-jar</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${javadoc-plugin.version}</version>
+            <configuration>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <notimestamp>true</notimestamp>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+              </additionalJOptions>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc-jar</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

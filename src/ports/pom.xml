@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-ports</artifactId>
   <name>Rowlock :: ports</name>
-  <description>Clock, randomness, disk, scheduling: the ports through which everything that waits or is chosen by chance enters</description>
+  <description>Interfaces and adapters for the clock, randomness, disk and scheduling</description>
 
   <profiles>
     <!-- A build with -Dquickly neither builds nor resolves these. -->

@@ -14,6 +14,12 @@
   <name>Rowlock :: protocol-generator</name>
   <description>Build time only: from Kafka's message schemas to Java source</description>
 
+  <properties>
+    <!-- Publishing builds this module, but users do not need it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.palantir.javapoet</groupId>

@@ -1,0 +1,31 @@
+package io.rowlock.distribution;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A user's Maven project, with its own {@link LocalRepository}. */
+record OutsideProject(Path directory, LocalRepository localRepository) {
+
+    /** Creates an empty project. {@code scratch} must be outside the checkout, or Maven applies our {@code .mvn}. */
+    static OutsideProject create(Path scratch) throws IOException {
+        return new OutsideProject(
+                Files.createDirectories(scratch.resolve("project")),
+                LocalRepository.create(scratch.resolve("project-repository")));
+    }
+
+    void write(String file, String content) throws IOException {
+        Path path = directory.resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, content);
+    }
+
+    /** Runs the {@code mvn} on the PATH and returns its output. Throws if the build fails. */
+    String maven(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("mvn", "-B", localRepository.option()));
+        command.addAll(List.of(arguments));
+        return Command.run(directory, command);
+    }
+}
