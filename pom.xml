@@ -27,6 +27,10 @@
     <module>src/tracing</module>
     <module>src/node</module>
     <module>src/testcontainers</module>
+    <module>src/quarkus/devservice</module>
+    <module>src/quarkus/devservice-deployment</module>
+    <module>src/quarkus/runtime</module>
+    <module>src/quarkus/deployment</module>
     <module>src/example/shop</module>
     <module>src/example/warehouse</module>
     <module>src/harness/testkit</module>
@@ -161,6 +165,26 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-connector</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-deployment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-devservice</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-devservice-deployment</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -370,6 +394,19 @@
           <groupId>io.quarkus</groupId>
           <artifactId>quarkus-maven-plugin</artifactId>
           <version>${quarkus.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-extension-maven-plugin</artifactId>
+          <version>${quarkus.version}</version>
+          <executions>
+            <execution>
+              <phase>compile</phase>
+              <goals>
+                <goal>extension-descriptor</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <!-- Modules with a released API list this plugin. The baseline jars hold the released types only. -->
         <plugin>

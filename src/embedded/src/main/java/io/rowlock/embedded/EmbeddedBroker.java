@@ -18,11 +18,13 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** Guarded by this. */
     private boolean closed;
 
-    EmbeddedBroker(BrokerRuntime engine, List<TopicToCreate> declared) {
+    EmbeddedBroker(BrokerRuntime engine, List<TopicToCreate> declared, boolean closesAtExit) {
         this.engine = engine;
         this.administration = new BrokerAdmin(engine);
         this.declared = declared;
-        Runtime.getRuntime().addShutdownHook(atExit);
+        if (closesAtExit) {
+            Runtime.getRuntime().addShutdownHook(atExit);
+        }
     }
 
     /** Returns a builder for a broker with a custom port, data directory, settings or topics. */

@@ -29,6 +29,7 @@ public final class EmbeddedBrokerBuilder {
     private final List<Acl> acls = new ArrayList<>();
     private @Nullable ListenerKey key;
     private int port;
+    private boolean closesAtExit = true;
     private @Nullable Path dataDirectory;
 
     EmbeddedBrokerBuilder() {}
@@ -51,6 +52,15 @@ public final class EmbeddedBrokerBuilder {
      */
     public EmbeddedBrokerBuilder dataDirectory(Path directory) {
         dataDirectory = directory;
+        return this;
+    }
+
+    /**
+     * Registers no shutdown hook, so the caller must close the broker. Use this if the application's own shutdown hook
+     * still needs the broker, for example to commit offsets.
+     */
+    public EmbeddedBrokerBuilder withoutShutdownHook() {
+        closesAtExit = false;
         return this;
     }
 
@@ -162,7 +172,9 @@ public final class EmbeddedBrokerBuilder {
             throw new EmbeddedBrokerException("ACLs need authentication: declare a user, or call mutualTls", null);
         }
         EmbeddedBroker broker = new EmbeddedBroker(
-                BrokerRuntime.start(port, dataDirectory, checked(authenticates), security), List.copyOf(topics));
+                BrokerRuntime.start(port, dataDirectory, checked(authenticates), security),
+                List.copyOf(topics),
+                closesAtExit);
         try {
             broker.createDeclared();
         } catch (RuntimeException e) {

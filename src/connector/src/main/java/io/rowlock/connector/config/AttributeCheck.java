@@ -4,6 +4,7 @@ import io.rowlock.connector.config.Attribute.Scope;
 import io.rowlock.connector.config.UnsupportedAttributes.Missing;
 import io.rowlock.connector.security.SecurityAttributes;
 import io.rowlock.connector.serde.BasicFormat;
+import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.ports.DidYouMean;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
@@ -71,14 +72,15 @@ public final class AttributeCheck {
                 .toList();
     }
 
-    private static Map<String, ConnectorAttribute> declared(Direction direction) {
+    /** The attributes that the connector declares for a direction, by name. */
+    public static Map<String, ConnectorAttribute> declared(Direction direction) {
         return Arrays.stream(ATTRIBUTES)
                 .filter(each -> each.direction() == direction || each.direction() == Direction.INCOMING_AND_OUTGOING)
                 .collect(Collectors.toMap(ConnectorAttribute::name, each -> each));
     }
 
     /** The names of all attributes that the connector, the runtime, SmallRye's connector or Kafka's clients declare. */
-    static Set<String> knownNames() {
+    public static Set<String> knownNames() {
         Set<String> names = new HashSet<>(RUNTIME_ATTRIBUTES);
         Arrays.stream(ATTRIBUTES).map(ConnectorAttribute::name).forEach(names::add);
         names.addAll(UnsupportedAttributes.names());
@@ -223,6 +225,7 @@ public final class AttributeCheck {
     private static boolean isCustomSerde(String className) {
         return !className.isEmpty()
                 && !className.equals(Encoder.OBJECT_MAPPER)
+                && !className.startsWith(Decoder.JSON_PREFIX)
                 && BasicFormat.forClassName(className, "Serializer") == null
                 && BasicFormat.forClassName(className, "Deserializer") == null;
     }

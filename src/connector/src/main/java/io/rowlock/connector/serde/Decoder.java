@@ -4,6 +4,7 @@ import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.Deserializer;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.KafkaTypes;
+import jakarta.enterprise.inject.spi.CDI;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Deserializes the keys or the payloads of one channel. Null stays null, as in Kafka's consumer. */
 @FunctionalInterface
 public interface Decoder {
+
+    /** With a class name appended, names the deserializer that reads JSON with the application's {@code ObjectMapper}. */
+    String JSON_PREFIX = "json:";
 
     /**
      * @param headers the record's headers, which a Kafka deserializer may change
@@ -26,6 +30,11 @@ public interface Decoder {
         if (format != null) {
             BasicFormat<?> configured = format.configured(isKey, "deserializer", attributes);
             return (topic, headers, bytes) -> bytes == null ? null : configured.read(bytes);
+        }
+        if (name.startsWith(JSON_PREFIX)) {
+            Class<?> type = UserClasses.load(name.substring(JSON_PREFIX.length()));
+            GenericJson json = new GenericJson(CDI.current().getBeanManager());
+            return (topic, headers, bytes) -> bytes == null ? null : json.read(bytes, type);
         }
         if (name.matches("io\\.quarkus\\.kafka\\.client\\.serialization\\.(ObjectMapper|Jsonb)Deserializer")) {
             throw new IllegalArgumentException(name + " does not know which type to read. Name a subclass of it, or"

@@ -1,0 +1,71 @@
+package io.rowlock.quarkus.deployment;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
+import io.quarkus.deployment.IsTest;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.builditem.FeatureBuildItem;
+import io.quarkus.deployment.builditem.LaunchModeBuildItem;
+import io.quarkus.deployment.builditem.RunTimeConfigurationDefaultBuildItem;
+import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorManagedChannelBuildItem;
+import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.quarkus.runtime.CompanionProducer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.jandex.DotName;
+
+/** Finds the connector's channels, retains its beans, and sets the defaults of dev mode and tests. */
+class RowlockProcessor {
+
+    @BuildStep
+    FeatureBuildItem feature() {
+        return new FeatureBuildItem("rowlock");
+    }
+
+    @BuildStep
+    List<RowlockChannelBuildItem> channels(List<ConnectorManagedChannelBuildItem> managed) {
+        // Quarkus lists a channel once for each method or injection point that uses it.
+        Map<String, RowlockChannelBuildItem> channels = new TreeMap<>();
+        for (ConnectorManagedChannelBuildItem each : managed) {
+            if (each.getConnector().equalsIgnoreCase(ConnectorAttributes.NAME)) {
+                RowlockChannelBuildItem channel = new RowlockChannelBuildItem(each.getName(), each.isIncoming());
+                channels.put(channel.property(""), channel);
+            }
+        }
+        return List.copyOf(channels.values());
+    }
+
+    /** The connector looks these up through the bean manager, which the removal of unused beans cannot see. */
+    @BuildStep
+    UnremovableBeanBuildItem lookedUpBeans() {
+        return UnremovableBeanBuildItem.beanTypes(
+                DotName.createSimple(ObjectMapper.class),
+                DotName.createSimple("io.quarkus.tls.TlsConfigurationRegistry"));
+    }
+
+    @BuildStep(onlyIf = IsTest.class)
+    AdditionalBeanBuildItem companion() {
+        return AdditionalBeanBuildItem.unremovableOf(CompanionProducer.class);
+    }
+
+    /** New groups read the records that were sent before they joined. Short intervals speed up rebalances and waits for a group. */
+    @BuildStep
+    void devAndTestDefaults(LaunchModeBuildItem launch, BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
+        if (!launch.getLaunchMode().isDevOrTest()) {
+            return;
+        }
+        // Every other source of an attribute takes precedence over kafka.*.
+        defaults.produce(new RunTimeConfigurationDefaultBuildItem("kafka.auto.offset.reset", "earliest"));
+        // These are for the connector only, because Kafka's clients reject a heartbeat interval with some protocols.
+        for (String interval : List.of("auto.commit.interval.ms", "heartbeat.interval.ms")) {
+            if (ConfigProvider.getConfig().getConfigValue("kafka." + interval).getRawValue() == null) {
+                defaults.produce(new RunTimeConfigurationDefaultBuildItem(
+                        RowlockChannelBuildItem.CONNECTOR_PREFIX + interval, "100"));
+            }
+        }
+    }
+}

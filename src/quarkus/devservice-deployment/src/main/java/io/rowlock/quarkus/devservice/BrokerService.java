@@ -1,0 +1,99 @@
+package io.rowlock.quarkus.devservice;
+
+import io.quarkus.deployment.builditem.Startable;
+import io.rowlock.embedded.EmbeddedBroker;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.logging.Level;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** The running Dev Service: a broker of this application alone, or its membership in a shared one. */
+final class BrokerService implements Startable {
+
+    private static final Logger LOG = Logger.getLogger(BrokerService.class);
+
+    /** Held here, because a logger without references may lose its level. */
+    private static final List<java.util.logging.Logger> BROKER_LOGGERS = Stream.of("broker", "log", "audit")
+            .map(name -> java.util.logging.Logger.getLogger("io.rowlock." + name))
+            .toList();
+
+    private final BrokerOptions options;
+    private final @Nullable Path sharedDirectory;
+    private Closeable running = () -> {};
+    private String address = "";
+    private boolean hasJoined;
+    private long startMillis;
+
+    /** @param sharedDirectory null if the broker is not shared */
+    BrokerService(BrokerOptions options, @Nullable Path sharedDirectory) {
+        this.options = options;
+        this.sharedDirectory = sharedDirectory;
+    }
+
+    @Override
+    public void start() {
+        BROKER_LOGGERS.stream()
+                .filter(logger -> logger.getLevel() == null)
+                .forEach(logger -> logger.setLevel(Level.WARNING));
+        long since = System.nanoTime();
+        Thread thread = Thread.currentThread();
+        ClassLoader deployment = thread.getContextClassLoader();
+        // New threads inherit the context class loader, and each live reload closes the deployment's.
+        thread.setContextClassLoader(BrokerService.class.getClassLoader());
+        try {
+            if (sharedDirectory == null) {
+                EmbeddedBroker broker = options.start();
+                running = broker::close;
+                address = broker.bootstrapServers();
+            } else {
+                SharedBroker broker = SharedBroker.join(sharedDirectory, options);
+                running = broker;
+                address = broker.bootstrapServers();
+                hasJoined = !broker.isOwner();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "The Rowlock Dev Service cannot use " + sharedDirectory + ". Fix the directory, or set "
+                            + DevServiceConfig.PREFIX + ".shared=false",
+                    e);
+        } finally {
+            thread.setContextClassLoader(deployment);
+        }
+        startMillis = Duration.ofNanos(System.nanoTime() - since).toMillis();
+    }
+
+    boolean has(BrokerOptions wanted, @Nullable Path wantedDirectory) {
+        return options.equals(wanted) && Objects.equals(sharedDirectory, wantedDirectory);
+    }
+
+    void logStart() {
+        if (hasJoined) {
+            LOG.infof(
+                    "Rowlock Dev Service uses the broker of another application: kafka.bootstrap.servers=%s", address);
+        } else {
+            LOG.infof("Rowlock Dev Service started in %d ms: kafka.bootstrap.servers=%s", startMillis, address);
+        }
+    }
+
+    @Override
+    public String getConnectionInfo() {
+        return address;
+    }
+
+    @Override
+    public @Nullable String getContainerId() {
+        return null;
+    }
+
+    @Override
+    public void close() throws IOException {
+        running.close();
+    }
+}

@@ -1,0 +1,148 @@
+package io.rowlock.quarkus.devservice;
+
+import io.quarkus.deployment.IsDevServicesSupportedByLaunchMode;
+import io.quarkus.deployment.IsDevelopment;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.BuildSteps;
+import io.quarkus.deployment.builditem.ApplicationIndexBuildItem;
+import io.quarkus.deployment.builditem.CuratedApplicationShutdownBuildItem;
+import io.quarkus.deployment.builditem.DevServicesResultBuildItem;
+import io.quarkus.deployment.builditem.RunTimeConfigurationDefaultBuildItem;
+import io.quarkus.deployment.dev.devservices.DevServicesConfig;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.IndexView;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Requests the Dev Service if the application has no other broker. */
+@BuildSteps(onlyIf = {IsDevServicesSupportedByLaunchMode.class, DevServicesConfig.Enabled.class})
+class DevServiceProcessor {
+
+    private static final Logger LOG = Logger.getLogger(DevServiceProcessor.class);
+    private static final String BOOTSTRAP_SERVERS = "kafka.bootstrap.servers";
+    private static final String OFFSET_RESET = "kafka.auto.offset.reset";
+
+    private static final List<String> BROKER_PROPERTIES = List.of(
+            BOOTSTRAP_SERVERS,
+            "mp.messaging.connector.rowlock.bootstrap.servers",
+            "mp.messaging.connector.smallrye-kafka.bootstrap.servers",
+            "quarkus.kafka-streams.bootstrap-servers");
+
+    /** Quarkus starts the broker just before the application. */
+    @BuildStep(onlyIfNot = IsDevelopment.class)
+    void forTests(
+            DevServiceConfig config,
+            ApplicationIndexBuildItem application,
+            BuildProducer<DevServicesResultBuildItem> services) {
+        Config all = ConfigProvider.getConfig();
+        if (!isNeeded(config, all, application.getIndex())) {
+            return;
+        }
+        BrokerOptions options = BrokerOptions.of(config, all);
+        Path directory = sharedDirectory(config, false);
+        services.produce(DevServicesResultBuildItem.owned()
+                .feature("rowlock")
+                .serviceName(config.serviceName())
+                .serviceConfig(config)
+                // An integration test passes these as system properties, which would override the application's value.
+                .config(isSet(all, OFFSET_RESET) ? Map.of() : Map.of(OFFSET_RESET, "earliest"))
+                .startable(() -> new BrokerService(options, directory))
+                .postStartHook(BrokerService::logStart)
+                .configProvider(Map.of(BOOTSTRAP_SERVERS, BrokerService::getConnectionInfo))
+                .build());
+    }
+
+    /** Produces no {@link DevServicesResultBuildItem}, because dev mode searches for Docker to describe each one. */
+    @BuildStep(onlyIf = IsDevelopment.class)
+    void forDevMode(
+            DevServiceConfig config,
+            ApplicationIndexBuildItem application,
+            CuratedApplicationShutdownBuildItem shutdown,
+            BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
+        Config all = ConfigProvider.getConfig();
+        if (!isNeeded(config, all, application.getIndex())) {
+            DevModeBroker.stop();
+            return;
+        }
+        String address =
+                DevModeBroker.ensureRunning(BrokerOptions.of(config, all), sharedDirectory(config, true), shutdown);
+        defaults.produce(new RunTimeConfigurationDefaultBuildItem(BOOTSTRAP_SERVERS, address));
+        defaults.produce(new RunTimeConfigurationDefaultBuildItem(OFFSET_RESET, "earliest"));
+    }
+
+    private static boolean isNeeded(DevServiceConfig config, Config all, IndexView application) {
+        String reason = whyNotNeeded(config.enabled(), all, application);
+        if (reason != null) {
+            LOG.debugf("The Rowlock Dev Service does not start, because %s", reason);
+        }
+        return reason == null;
+    }
+
+    /** Returns null if the application needs the Dev Service. */
+    static @Nullable String whyNotNeeded(boolean enabled, Config all, IndexView application) {
+        if (!enabled) {
+            return DevServiceConfig.PREFIX + ".enabled is false";
+        }
+        if (all.getOptionalValue(KafkaDevServiceSwitch.KAFKA_ENABLED, Boolean.class)
+                .orElse(false)) {
+            return KafkaDevServiceSwitch.KAFKA_ENABLED + " is true";
+        }
+        for (String property : BROKER_PROPERTIES) {
+            if (isSet(all, property)) {
+                return property + " is set";
+            }
+        }
+        List<String> channels = channels(application);
+        return !channels.isEmpty() && channels.stream().allMatch(channel -> hasOwnBroker(all, channel))
+                ? "every channel sets bootstrap.servers"
+                : null;
+    }
+
+    private static List<String> channels(IndexView application) {
+        Stream<AnnotationInstance> single = Stream.of("Incoming", "Outgoing", "Channel")
+                .flatMap(name ->
+                        application.getAnnotations("org.eclipse.microprofile.reactive.messaging." + name).stream());
+        Stream<AnnotationInstance> repeated = Stream.of("Incomings", "Outgoings")
+                .flatMap(name ->
+                        application.getAnnotations("io.smallrye.reactive.messaging.annotations." + name).stream())
+                .flatMap(container -> Arrays.stream(container.value().asNestedArray()));
+        return Stream.concat(single, repeated)
+                .map(each -> each.value().asString())
+                .toList();
+    }
+
+    private static boolean hasOwnBroker(Config all, String channel) {
+        String suffix = (channel.contains(".") ? '"' + channel + '"' : channel) + ".bootstrap.servers";
+        return isSet(all, "mp.messaging.incoming." + suffix) || isSet(all, "mp.messaging.outgoing." + suffix);
+    }
+
+    /** An extension's default value, whose ordinal is negative, does not count. An unresolved expression does. */
+    private static boolean isSet(Config all, String property) {
+        var value = all.getConfigValue(property);
+        String text = value.getValue() == null ? value.getRawValue() : value.getValue();
+        return text != null && !text.isEmpty() && value.getSourceOrdinal() >= 0;
+    }
+
+    /** Returns null if the broker is not shared. */
+    private static @Nullable Path sharedDirectory(DevServiceConfig config, boolean isSharedByDefault) {
+        if (!config.shared().orElse(isSharedByDefault)) {
+            return null;
+        }
+        String serviceName = config.serviceName();
+        if (!serviceName.matches("[\\w-]+")) {
+            throw new ConfigurationException(DevServiceConfig.PREFIX
+                    + ".service-name must consist of letters, digits, hyphens and underscores, not '" + serviceName
+                    + "'");
+        }
+        return Path.of(System.getProperty("user.home"), ".rowlock", "devservices", serviceName);
+    }
+}

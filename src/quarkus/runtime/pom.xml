@@ -1,0 +1,44 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.rowlock</groupId>
+    <artifactId>rowlock</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>quarkus-rowlock</artifactId>
+  <name>Rowlock :: Quarkus</name>
+  <description>Reactive Messaging with Rowlock or Apache Kafka, and a Dev Service without Docker</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-connector</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>quarkus-rowlock-devservice</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-messaging</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-jackson</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-extension-maven-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>
