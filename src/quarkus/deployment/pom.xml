@@ -39,6 +39,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <!-- The processor lists only the build steps that it sees, so a change must recompile the whole module. -->
+          <useIncrementalCompilation>true</useIncrementalCompilation>
           <!-- Lists the build steps, and writes the configuration metadata for IDEs. -->
           <annotationProcessorPaths combine.children="append">
             <path>

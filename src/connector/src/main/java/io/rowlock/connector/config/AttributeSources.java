@@ -32,6 +32,9 @@ public final class AttributeSources {
     static final String DEFAULT_MAP = "default-kafka-broker";
     private static final String MAP_ATTRIBUTE = "kafka-configuration";
 
+    /** {@code quarkus-kafka-client} adds this to the default map to implement {@code tls-configuration-name}, which is built in here. */
+    private static final String QUARKUS_SSL_ENGINE = "io.quarkus.kafka.client.tls.QuarkusKafkaSslEngineFactory";
+
     /** Every known attribute by its {@linkplain #dotted dotted} name. */
     private static final Map<String, String> KNOWN = AttributeCheck.knownNames().stream()
             .collect(Collectors.toUnmodifiableMap(AttributeSources::dotted, name -> name, (first, second) -> first));
@@ -103,7 +106,7 @@ public final class AttributeSources {
     private void addMap(String identifier, @Nullable Map<String, Object> map) {
         if (map != null) {
             map.forEach((name, value) -> {
-                if (value != null) {
+                if (value != null && !value.equals(QUARKUS_SSL_ENGINE)) {
                     inherit(name, text(value), name + " of the map bean " + identifier);
                 }
             });

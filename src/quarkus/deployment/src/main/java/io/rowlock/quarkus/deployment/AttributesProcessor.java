@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Describes the channels' attributes to Quarkus' configuration editor, and fails the build for a misspelt one. */
-class AttributesProcessor {
+public class AttributesProcessor {
 
     private static final Set<String> KNOWN = AttributeCheck.knownNames().stream()
             .map(AttributesProcessor::dotted)

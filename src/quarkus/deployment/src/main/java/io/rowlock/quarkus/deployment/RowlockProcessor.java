@@ -19,7 +19,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.jandex.DotName;
 
 /** Finds the connector's channels, retains its beans, and sets the defaults of dev mode and tests. */
-class RowlockProcessor {
+public class RowlockProcessor {
 
     @BuildStep
     FeatureBuildItem feature() {

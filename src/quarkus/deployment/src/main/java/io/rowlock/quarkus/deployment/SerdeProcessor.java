@@ -22,7 +22,7 @@ import org.jboss.jandex.Type;
 import org.jboss.logging.Logger;
 
 /** Sets the detected serdes as defaults, and registers the classes that channels use through reflection for native images. */
-class SerdeProcessor {
+public class SerdeProcessor {
 
     private static final Logger LOG = Logger.getLogger(SerdeProcessor.class);
     private static final String AUTODETECTION = "quarkus.messaging.kafka.serializer-autodetection.enabled";

@@ -34,6 +34,7 @@ class ZeroConfigurationTest {
             .withApplicationRoot(jar ->
                     jar.addClasses(Shop.class, Order.class, Sku.class, SkuSerializer.class, SkuDeserializer.class));
 
+    @SuppressWarnings("ArrayRecordComponent") // Mappers differ in their format for bytes.
     public record Order(String item, byte[] photo) {}
 
     public record Sku(String code) {}
@@ -60,16 +61,18 @@ class ZeroConfigurationTest {
     public static class Shop {
         final List<Integer> counts = new CopyOnWriteArrayList<>();
 
+        @Inject
         @Channel("flags")
         Emitter<Boolean> flags;
 
+        @Inject
         @Channel("feed")
         Multi<Order> feed;
 
         @Incoming("orders")
         @Outgoing("packed")
         Record<Long, Order> pack(Record<Long, Order> order) {
-            return Record.of(order.key() + 1, order.value());
+            return Record.of(order.key(), order.value());
         }
 
         @Incoming("skus")
@@ -105,7 +108,7 @@ class ZeroConfigurationTest {
         assertThat(companion.awaitRecords("packed", 1, Long.class, String.class))
                 .singleElement()
                 .satisfies(record -> {
-                    assertThat(record.key()).isEqualTo(8L);
+                    assertThat(record.key()).isEqualTo(7L);
                     assertThat(record.value()).isEqualTo(json);
                 });
     }

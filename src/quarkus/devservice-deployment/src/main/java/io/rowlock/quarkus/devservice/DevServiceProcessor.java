@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests the Dev Service if the application has no other broker. */
 @BuildSteps(onlyIf = {IsDevServicesSupportedByLaunchMode.class, DevServicesConfig.Enabled.class})
-class DevServiceProcessor {
+public class DevServiceProcessor {
 
     private static final Logger LOG = Logger.getLogger(DevServiceProcessor.class);
     private static final String BOOTSTRAP_SERVERS = "kafka.bootstrap.servers";

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Fails the build for an unknown {@code quarkus.rowlock} key, for which Quarkus would only log a warning. */
-class SettingNamesProcessor {
+public class SettingNamesProcessor {
 
     private static final List<String> KNOWN = Arrays.stream(DevServiceConfig.class.getMethods())
             .map(method -> DevServiceConfig.PREFIX + "." + StringUtil.hyphenate(method.getName()))

@@ -38,6 +38,7 @@ class KafkaExtensionTest {
     public static class Echo {
         final CompletableFuture<String> received = new CompletableFuture<>();
 
+        @Inject
         @Channel("out")
         Emitter<String> out;
 

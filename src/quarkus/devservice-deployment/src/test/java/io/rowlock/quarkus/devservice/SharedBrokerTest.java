@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -129,7 +130,8 @@ class SharedBrokerTest {
 
         try (SharedBroker member = SharedBroker.join(directory, withTopic("own"))) {
             assertThat(member.isOwner()).isTrue();
-            assertThat(call(member, client -> client.admin().topics())).containsExactly("own");
+            Set<String> topics = call(member, client -> client.admin().topics());
+            assertThat(topics).containsExactly("own");
         }
     }
 
