@@ -150,7 +150,10 @@ DECLARE
     signature regprocedure;
 BEGIN
     EXECUTE format('GRANT USAGE ON SCHEMA rowlock TO %I', role_name);
-    FOR signature IN SELECT oid FROM pg_proc WHERE pronamespace = 'rowlock'::regnamespace AND proname IN ('produce', 'consume') LOOP
+    FOR signature IN
+        SELECT oid FROM pg_proc
+        WHERE pronamespace = 'rowlock'::regnamespace AND proname IN ('produce', 'consume', 'stored_position', 'reset_position')
+    LOOP
         EXECUTE format('GRANT EXECUTE ON FUNCTION %s TO %I', signature, role_name);
     END LOOP;
 END

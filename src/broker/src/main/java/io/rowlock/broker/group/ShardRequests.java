@@ -85,7 +85,13 @@ final class ShardRequests {
     }
 
     void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
-        offer(new OffsetFetchOperation(slot, deadline(), query, callback));
+        offer(new OffsetFetchOperation(slot, deadline(), query, result -> {
+            if (!result.offsets().isEmpty() && groups.find(query.groupId()) == null) {
+                // rowlock.consume stores positions without the coordinator.
+                groups.markPersisted(query.groupId());
+            }
+            callback.accept(result);
+        }));
     }
 
     void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> callback) {

@@ -135,7 +135,8 @@ final class MembershipStep implements Step {
                 DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()),
                 new NodeSecurity(
                         settings.listeners(false).stream().anyMatch(ListenerSettings::authenticates),
-                        ClusterSecret.generate()));
+                        ClusterSecret.generate())
+.withAuthorization(settings.broker().allowEveryoneIfNoAclFound(), settings.broker().superUsers()));
     }
 
     static <T> T await(CompletionStage<T> stage, Duration limit) throws InterruptedException {

@@ -28,7 +28,7 @@ public class GroupLagMetrics {
             SELECT o.group_id, t.name, sum(greatest(p.high_watermark - o.committed_offset, 0))::bigint AS lag
             FROM rowlock.coordinator_slot s
             JOIN rowlock.consumer_group g USING (slot)
-            JOIN rowlock.committed_offset o USING (group_id)
+            JOIN rowlock.group_offset o USING (group_id)
             JOIN rowlock.topic t USING (topic_id)
             JOIN rowlock.partition_progress p USING (topic_id, partition_index)
             WHERE s.node_id = ? AND o.committed_offset >= 0

@@ -39,9 +39,11 @@ final class GroupRows {
             """;
 
     private static final String DELETE = SlotRows.OWNED + """
+            , k AS (SELECT * FROM unnest(?::smallint[], ?::text[]) AS k (slot, group_id))
+            """ + PositionRows.DELETE_OF_GROUPS + """
             , gone AS (
                 DELETE FROM rowlock.consumer_group AS g
-                USING unnest(?::smallint[], ?::text[]) AS k (slot, group_id)
+                USING k
                 JOIN owned USING (slot)
                 WHERE g.group_id = k.group_id
             )
@@ -53,6 +55,7 @@ final class GroupRows {
             WHERE g.slot = ?
               AND g.phase = 'Empty'
               AND NOT EXISTS (SELECT 1 FROM rowlock.committed_offset AS o WHERE o.group_id = g.group_id)
+              AND NOT EXISTS (SELECT 1 FROM rowlock.v_positions AS p WHERE p.group_id = g.group_id OFFSET 0)
             """;
     private static final String FIND_UNUSED = "SELECT g.group_id " + UNUSED_GROUPS + "LIMIT 1";
     private static final String DELETE_UNUSED = "DELETE " + UNUSED_GROUPS + "RETURNING g.group_id";
@@ -68,6 +71,7 @@ final class GroupRows {
         for (int slot : slots) {
             load(connection, slot, groups);
         }
+        groups.addAll(PositionRows.loadGroups(connection, slots));
         return groups;
     }
 

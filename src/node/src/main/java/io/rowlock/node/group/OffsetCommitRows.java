@@ -1,5 +1,7 @@
 package io.rowlock.node.group;
 
+import io.rowlock.broker.group.store.GroupWriteValidator;
+import java.util.List;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
@@ -31,7 +33,7 @@ final class OffsetCommitRows {
     private static final long NO_RETENTION = -1;
 
     private static final String INTO = """
-            INSERT INTO rowlock.committed_offset (
+            INSERT INTO rowlock.committed_offset AS o (
                 group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at, expires_at)
             """;
 
@@ -44,6 +46,13 @@ final class OffsetCommitRows {
                 expires_at = excluded.expires_at
             """;
 
+    /** Whether the written row may be hidden by a position, which then needs further statements. */
+    private static final String HAS_POSITION = """
+            EXISTS (
+                SELECT FROM rowlock.consumer_position AS p
+                WHERE p.group_id = o.group_id AND p.topic_id = o.topic_id AND p.partition_index = o.partition_index)
+            """;
+
     /** The fast path for a single offset. Without arrays it costs little more than a plain upsert. */
     private static final String ONE = """
             WITH owned AS MATERIALIZED (
@@ -54,7 +63,7 @@ final class OffsetCommitRows {
                 ?, ?, ?, ?, ?, ?, clock_timestamp(),
                 CASE WHEN ? THEN clock_timestamp() + ? * interval '1 millisecond' END
             FROM owned
-            """ + ON_CONFLICT;
+            """ + ON_CONFLICT + "RETURNING " + HAS_POSITION;
 
     private static final String GIVEN = """
             unnest(
@@ -70,7 +79,8 @@ final class OffsetCommitRows {
             """;
 
     private static final String MANY = SlotRows.OWNED + ", kept AS (" + INTO + SELECT_ROWS + "FROM " + GIVEN
-            + ON_CONFLICT + ") SELECT slot FROM owned";
+            + ON_CONFLICT + "RETURNING " + HAS_POSITION
+            + "AS has_position) SELECT slot, EXISTS (SELECT FROM kept WHERE has_position) FROM owned";
 
     private static final String MANY_CREATING_GROUPS =
             SlotRows.OWNED + ", given AS MATERIALIZED (SELECT c.* FROM " + GIVEN
@@ -92,25 +102,34 @@ final class OffsetCommitRows {
             WHERE NOT EXISTS (SELECT 1 FROM rowlock.topic AS t WHERE t.topic_id = asked.topic_id)
             """;
 
+    private record Written(GroupStore.CommitResult result, boolean mayHavePositions) {}
+
     private OffsetCommitRows() {}
+
+    /** @param connection in auto-commit mode */
+    static GroupStore.CommitResult write(Connection connection, Map<Integer, Long> held, List<OffsetCommit> commits)
+            throws SQLException {
+        Written written = writeOffsets(connection, held, GroupWriteValidator.lastPerKey(held, commits));
+        return written.mayHavePositions()
+                ? PositionRows.apply(connection, held, commits, written.result())
+                : written.result();
+    }
 
     /**
      * Writes the offsets, and retries after a foreign key violation. Each attempt is its own transaction.
      *
-     * @param connection in auto-commit mode
      * @param commits without duplicate keys
      */
-    static GroupStore.CommitResult write(
+    private static Written writeOffsets(
             Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 if (attempt > 1) {
-                    return writeCreatingGroups(connection, held, commits);
+                    return new Written(writeCreatingGroups(connection, held, commits), true);
                 }
-                Set<Integer> lost = held.size() == 1 && commits.size() == 1
+                return held.size() == 1 && commits.size() == 1
                         ? writeOne(connection, held, commits.iterator().next())
                         : writeMany(connection, held, commits);
-                return new GroupStore.CommitResult(lost, Set.of());
             } catch (SQLException e) {
                 if (attempt == ATTEMPTS || !FOREIGN_KEY_VIOLATION.equals(e.getSQLState())) {
                     throw e;
@@ -119,7 +138,7 @@ final class OffsetCommitRows {
         }
     }
 
-    private static Set<Integer> writeOne(Connection connection, Map<Integer, Long> held, OffsetCommit offset)
+    private static Written writeOne(Connection connection, Map<Integer, Long> held, OffsetCommit offset)
             throws SQLException {
         OffsetKey key = offset.key();
         Map.Entry<Integer, Long> slot = held.entrySet().iterator().next();
@@ -134,16 +153,30 @@ final class OffsetCommitRows {
             commit.setString(8, StoredText.encode(offset.metadata()));
             commit.setBoolean(9, offset.retention() != null);
             commit.setLong(10, retentionMs(offset.retention()));
-            return commit.executeUpdate() == 1 ? Set.of() : Set.of(slot.getKey());
+            try (ResultSet row = commit.executeQuery()) {
+                return row.next() ? written(Set.of(), row.getBoolean(1)) : written(Set.of(slot.getKey()), false);
+            }
         }
     }
 
-    private static Set<Integer> writeMany(
+    private static Written writeMany(
             Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
         try (PreparedStatement commit = connection.prepareStatement(MANY)) {
             bind(commit, held, commits);
-            return SlotRows.executeAndGetLost(commit, held);
+            Set<Integer> lost = new HashSet<>(held.keySet());
+            boolean mayHavePositions = false;
+            try (ResultSet rows = commit.executeQuery()) {
+                while (rows.next()) {
+                    lost.remove(rows.getInt(1));
+                    mayHavePositions = rows.getBoolean(2);
+                }
+            }
+            return written(lost, mayHavePositions);
         }
+    }
+
+    private static Written written(Set<Integer> lost, boolean mayHavePositions) {
+        return new Written(new GroupStore.CommitResult(lost, Set.of()), mayHavePositions);
     }
 
     private static GroupStore.CommitResult writeCreatingGroups(
@@ -168,12 +201,18 @@ final class OffsetCommitRows {
 
     private static void bind(PreparedStatement commit, Map<Integer, Long> held, Collection<OffsetCommit> commits)
             throws SQLException {
+        bindOffsets(commit, held, commits);
+        commit.setObject(10, UnnestColumns.longs(commits, one -> retentionMs(one.retention())));
+    }
+
+    /** Binds parameters 1 to 9. */
+    static void bindOffsets(PreparedStatement commit, Map<Integer, Long> held, Collection<OffsetCommit> commits)
+            throws SQLException {
         SlotRows.bind(commit, held);
         OffsetRows.bindKeys(commit, commits.stream().map(OffsetCommit::key).toList());
         commit.setObject(7, UnnestColumns.longs(commits, OffsetCommit::offset));
         commit.setObject(8, UnnestColumns.ints(commits, OffsetCommit::leaderEpoch));
         commit.setObject(9, UnnestColumns.texts(commits, OffsetCommit::metadata));
-        commit.setObject(10, UnnestColumns.longs(commits, one -> retentionMs(one.retention())));
     }
 
     private static long retentionMs(@Nullable Duration retention) {

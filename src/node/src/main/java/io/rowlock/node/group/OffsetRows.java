@@ -23,21 +23,27 @@ final class OffsetRows {
     /** Caps the retention, because a client can request more than PostgreSQL can add to a timestamp. */
     private static final Duration RETENTION_MAX = Duration.ofDays(365_000);
 
+    /** {@code OFFSET 0} makes PostgreSQL look up each group in the view, instead of computing the whole view. */
     private static final String FETCH = """
             SELECT q.number, o.topic_id, o.partition_index, o.committed_offset, o.leader_epoch, o.metadata
             FROM unnest(?::integer[], ?::text[]) AS q (number, group_id)
-            JOIN rowlock.committed_offset AS o USING (group_id)
+            CROSS JOIN LATERAL (SELECT * FROM rowlock.group_offset WHERE group_id = q.group_id OFFSET 0) AS o
             UNION ALL
             SELECT q.number, o.topic_id, o.partition_index, o.committed_offset, o.leader_epoch, o.metadata
             FROM unnest(?::integer[], ?::text[], ?::uuid[]) AS q (number, group_id, topic_id)
-            JOIN rowlock.committed_offset AS o USING (group_id, topic_id)
+            CROSS JOIN LATERAL (
+                SELECT * FROM rowlock.group_offset WHERE group_id = q.group_id AND topic_id = q.topic_id OFFSET 0) AS o
             """;
 
     private static final String DELETE = SlotRows.OWNED + """
+            , k AS (
+                SELECT DISTINCT *
+                FROM unnest(?::smallint[], ?::text[], ?::uuid[], ?::integer[]) AS k (slot, group_id, topic_id, partition_index)
+            )
+            """ + PositionRows.DELETE_LISTED + """
             , gone AS (
                 DELETE FROM rowlock.committed_offset AS o
-                USING unnest(?::smallint[], ?::text[], ?::uuid[], ?::integer[])
-                    AS k (slot, group_id, topic_id, partition_index)
+                USING k
                 JOIN owned USING (slot)
                 WHERE o.group_id = k.group_id
                   AND o.topic_id = k.topic_id

@@ -22,7 +22,6 @@ import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -110,10 +109,7 @@ public class PostgresGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
-        return writer.callOnce(() -> {
-            Collection<OffsetCommit> last = GroupWriteValidator.lastPerKey(held, commits);
-            return statement(connection -> OffsetCommitRows.write(connection, held, last));
-        });
+        return writer.callOnce(() -> statement(connection -> OffsetCommitRows.write(connection, held, commits)));
     }
 
     @Override
@@ -140,6 +136,10 @@ public class PostgresGroupStore implements GroupStore {
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return others.callOnce(() -> {
+            // Positions have no slot, so the holder of one slot purges them all.
+            if (held.containsKey(0)) {
+                statement(PositionRows::purge);
+            }
             Set<String> deleted = new HashSet<>();
             for (Map.Entry<Integer, Long> slot : held.entrySet()) {
                 deleted.addAll(expire(slot.getKey(), slot.getValue(), retention));

@@ -6,7 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Writes the leaders' offset reports to {@code rowlock.partition_progress}, for the SQL views. */
+/** Writes the leaders' offset reports to {@code rowlock.partition_progress}, for the SQL views, and completes
+ * the records of unclean elections. */
 final class ProgressRows {
 
     /** Each retry needs another topic to be deleted while the statement runs. */
@@ -16,11 +17,19 @@ final class ProgressRows {
 
     /** Writes in key order, so that two reports cannot deadlock. */
     private static final String REPORT = """
+            WITH given AS (
+                SELECT * FROM unnest(?::uuid[], ?::integer[], ?::integer[], ?::bigint[], ?::bigint[], ?::bigint[])
+                    AS given (topic_id, partition_index, leader_epoch, log_start_offset, high_watermark, epoch_start_offset)
+            ), truncated AS (
+                UPDATE rowlock.unclean_election AS e SET end_offset = given.epoch_start_offset
+                FROM given
+                WHERE e.end_offset IS NULL AND e.topic_id = given.topic_id AND e.partition_index = given.partition_index
+                  AND e.leader_epoch <= given.leader_epoch
+            )
             INSERT INTO rowlock.partition_progress AS kept (
                 topic_id, partition_index, leader_epoch, log_start_offset, high_watermark, reported_at)
             SELECT topic_id, partition_index, given.leader_epoch, log_start_offset, high_watermark, clock_timestamp()
-            FROM unnest(?::uuid[], ?::integer[], ?::integer[], ?::bigint[], ?::bigint[])
-                AS given (topic_id, partition_index, leader_epoch, log_start_offset, high_watermark)
+            FROM given
             JOIN rowlock.topic_partition USING (topic_id, partition_index)
             ORDER BY topic_id, partition_index
             ON CONFLICT (topic_id, partition_index) DO UPDATE
@@ -82,6 +91,7 @@ final class ProgressRows {
             report.setObject(
                     5,
                     reports.stream().mapToLong(PartitionProgress::highWatermark).toArray());
+            report.setObject(6, reports.stream().mapToLong(PartitionProgress::epochStartOffset).toArray());
             report.executeUpdate();
         }
     }

@@ -161,9 +161,9 @@ class PostgresGroupViewsTest {
         }
         commit(3, -1);
         Wait.result(metadata.reportProgress(List.of(
-                new PartitionProgress(ORDERS, 0, 0, 0, 25),
-                new PartitionProgress(ORDERS, 1, 0, 0, 9),
-                new PartitionProgress(ORDERS, 3, 0, 0, 9))));
+                new PartitionProgress(ORDERS, 0, 0, 0, 25, 0),
+                new PartitionProgress(ORDERS, 1, 0, 0, 9, 0),
+                new PartitionProgress(ORDERS, 3, 0, 0, 9, 0))));
         assertThat(ask(
                         "topic, partition, committed_offset, coalesce(high_watermark::text, '-'),"
                                 + " coalesce(lag::text, '-'), reported_at IS NOT NULL",

@@ -63,7 +63,7 @@ class PostgresMetadataStoreTest extends AddedPartitionsContract {
             select.setInt(2, partition);
             try (ResultSet rows = select.executeQuery()) {
                 return rows.next()
-                        ? new PartitionProgress(topicId, partition, rows.getInt(1), rows.getLong(2), rows.getLong(3))
+                        ? new PartitionProgress(topicId, partition, rows.getInt(1), rows.getLong(2), rows.getLong(3), 0)
                         : null;
             }
         } catch (SQLException e) {

@@ -317,7 +317,7 @@ class PostgresSchedulingTest {
         List<PartitionId> partitions = createPartitions(1_001);
         whileLocked(CLUSTER_ROW, () -> {
             Wait.result(store.reportProgress(partitions.stream()
-                    .map(id -> new PartitionProgress(id.topicId(), id.index(), 0, 0, 1))
+                    .map(id -> new PartitionProgress(id.topicId(), id.index(), 0, 0, 1, 0))
                     .toList()));
             Wait.result(store.reportRetention(partitions.stream()
                     .map(id -> new RetentionReport(id.topicId(), id.index(), 0, 0, 1, 1, 0, 1, 0, true, 1, 1))

@@ -20,8 +20,6 @@ import io.rowlock.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopi
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +119,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             if (error == ErrorCode.NONE && topic != null) {
                 OffsetKey key = new OffsetKey(request.groupId(), topic.id(), requested.partitionIndex());
                 offsets.add(new OffsetCommit(
-                        key, requested.committedOffset(), requested.committedLeaderEpoch(), metadata, retention));
+                        key, requested.committedOffset(), requested.committedLeaderEpoch(), metadata, retention, request.generationIdOrMemberEpoch() >= 0));
                 awaited.add(result);
             }
             return result.setErrorCode(error.code());
@@ -138,7 +136,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         void applyResult(OffsetCommitResult result) {
             ErrorCode error = result.error();
             if (error == ErrorCode.NONE) {
-                markMissingTopics(result.missingTopics());
+                markSkipped(result);
                 return;
             }
             boolean known = error != ErrorCode.GROUP_ID_NOT_FOUND || version >= UNKNOWN_GROUP_VERSION;
@@ -146,11 +144,14 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             awaited.forEach(partition -> partition.setErrorCode(code));
         }
 
-        /** Fails the partitions of topics that were deleted after this node's metadata image. */
-        private void markMissingTopics(Set<UUID> topics) {
+        /** Fails the partitions of topics that were deleted after this node's metadata image, and a member's commits of positions. */
+        private void markSkipped(OffsetCommitResult result) {
             for (int i = 0; i < awaited.size(); i++) {
-                if (topics.contains(offsets.get(i).key().topicId())) {
+                OffsetCommit offset = offsets.get(i);
+                if (result.missingTopics().contains(offset.key().topicId())) {
                     awaited.get(i).setErrorCode(unknownTopic().code());
+                } else if (offset.fromMember() && result.positions().contains(offset.key())) {
+                    awaited.get(i).setErrorCode(ErrorCode.POLICY_VIOLATION.code());
                 }
             }
         }

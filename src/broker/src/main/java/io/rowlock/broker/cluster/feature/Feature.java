@@ -7,7 +7,10 @@ public enum Feature {
     TOPIC_CONFIGS("rowlock.topic.config.version", 1),
 
     /** Level 1 allows secured listeners, users, ACLs and quotas, and makes nodes authenticate each other. */
-    SECURITY("rowlock.security.version", 1);
+    SECURITY("rowlock.security.version", 1),
+
+    /** Level 1 allows the outbox relay, and {@code rowlock.consume} in the cluster's database. */
+    OUTBOX("rowlock.outbox.version", 1);
 
     private final String featureName;
     private final int maxLevel;

@@ -127,8 +127,10 @@ final class EntryRestoreRules {
         if (target.rows(secretKind).isEmpty()) {
             target = target.replace((stored.rows(secretKind).isEmpty() ? known : stored).only(Set.of(secretKind)));
         }
-        Map<List<String>, List<String>> missingNodes =
-                authenticating.stream().collect(Collectors.toMap(AuthenticatingNodes::key, id -> List.of()));
+        Map<List<String>, List<String>> declared = stored.rows(AuthenticatingNodes.ANY.name());
+        Map<List<String>, List<String>> missingNodes = authenticating.stream()
+                .map(AuthenticatingNodes::key)
+                .collect(Collectors.toMap(key -> key, key -> declared.getOrDefault(key, List.of())));
         entries.replaceAll(target.update(AuthenticatingNodes.ANY.name(), missingNodes, Set.of()));
         FeatureRules.raise(entries, known.get(FeatureLevels.FINALIZED));
     }

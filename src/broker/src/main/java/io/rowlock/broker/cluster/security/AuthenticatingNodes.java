@@ -10,7 +10,7 @@ import java.util.Set;
 /** The registered nodes that have a client listener that authenticates. */
 public final class AuthenticatingNodes {
 
-    /** Whether there is any: {@code [node id] -> []}. */
+    /** Whether there is any: {@code [node id] -> [allow if no ACL, super users...]}. Only {@code rowlock.consume} reads the value. */
     public static final EntryKind<Boolean> ANY = new EntryKind<>("authenticating-node", rows -> !rows.isEmpty());
 
     private AuthenticatingNodes() {}
@@ -26,7 +26,11 @@ public final class AuthenticatingNodes {
     }
 
     public static void declare(EntryEditor entries, int nodeId, boolean authenticates) {
+        declare(entries, nodeId, authenticates, List.of());
+    }
+
+    static void declare(EntryEditor entries, int nodeId, boolean authenticates, List<String> value) {
         List<String> key = key(nodeId);
-        entries.update(ANY, authenticates ? Map.of(key, List.of()) : Map.of(), authenticates ? Set.of() : Set.of(key));
+        entries.update(ANY, authenticates ? Map.of(key, value) : Map.of(), authenticates ? Set.of() : Set.of(key));
     }
 }

@@ -1,5 +1,8 @@
 package io.rowlock.broker.cluster.security;
 
+import java.util.stream.Stream;
+import java.util.Set;
+import java.util.List;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import org.jspecify.annotations.Nullable;
 
@@ -9,17 +12,30 @@ import org.jspecify.annotations.Nullable;
  * @param authenticates whether a client listener of the node authenticates
  * @param proposedSecret becomes the cluster's secret if it has none, because rules have no random source. A node without peers
  *     needs none
+ * @param authorization the node's authorization settings, as {@link AuthenticatingNodes} stores them; empty if no SQL needs them
  */
-public record NodeSecurity(boolean authenticates, @Nullable ClusterSecret proposedSecret) {
+public record NodeSecurity(boolean authenticates, @Nullable ClusterSecret proposedSecret, List<String> authorization) {
 
     public static final NodeSecurity NONE = new NodeSecurity(false, null);
+
+    public NodeSecurity(boolean authenticates, @Nullable ClusterSecret proposedSecret) {
+        this(authenticates, proposedSecret, List.of());
+    }
+
+    /** Adds the settings that {@code rowlock.consume} needs to apply ACLs. */
+    public NodeSecurity withAuthorization(boolean allowIfNoAcl, Set<String> superUsers) {
+        return new NodeSecurity(
+                authenticates,
+                proposedSecret,
+                Stream.concat(Stream.of(Boolean.toString(allowIfNoAcl)), superUsers.stream().sorted()).toList());
+    }
 
     /**
      * Stores this in the registration's transaction. The secret is stored at any feature level, so a node has it before its peers
      * demand it.
      */
     public void store(EntryEditor entries, int nodeId) {
-        AuthenticatingNodes.declare(entries, nodeId, authenticates);
+        AuthenticatingNodes.declare(entries, nodeId, authenticates, authorization);
         if (proposedSecret != null) {
             proposedSecret.storeIfAbsent(entries);
         }

@@ -8,8 +8,9 @@ import java.util.UUID;
  * @param leaderEpoch the epoch of that leader
  * @param logStartOffset the first offset of the log, even if the log is empty
  * @param highWatermark consumers see the offsets below it
+ * @param epochStartOffset the log end offset when the leader epoch began
  */
-public record PartitionProgress(UUID topicId, int partition, int leaderEpoch, long logStartOffset, long highWatermark) {
+public record PartitionProgress(UUID topicId, int partition, int leaderEpoch, long logStartOffset, long highWatermark, long epochStartOffset) {
 
     /** Whether this may replace {@code before}. Epochs never decrease, and neither do offsets within an epoch. */
     public boolean isNewerThan(PartitionProgress before) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -23,8 +22,8 @@ public final class OffsetCommitOperation extends StoreOperation {
     private final Runnable onPersisted;
     private final OnceCallback<OffsetCommitResult> callback;
     private final long bytes;
-    /** The missing topics of the whole batch. This operation may have no offsets for them. */
-    private Set<UUID> missingTopics = Set.of();
+    /** The result of the whole batch, so it may name offsets of other operations. */
+    private GroupStore.CommitResult stored = new GroupStore.CommitResult(Set.of(), Set.of());
 
     /**
      * @param offsets all belong to {@code groupId}
@@ -65,7 +64,7 @@ public final class OffsetCommitOperation extends StoreOperation {
         List<OffsetCommit> combined = new ArrayList<>();
         commits.forEach(commit -> combined.addAll(commit.offsets));
         return store.commitOffsets(held, combined).thenApply(result -> {
-            commits.forEach(commit -> commit.missingTopics = result.missingTopics());
+            commits.forEach(commit -> commit.stored = result);
             return result.lostSlots();
         });
     }
@@ -73,7 +72,7 @@ public final class OffsetCommitOperation extends StoreOperation {
     @Override
     public void complete(long nowNanos) {
         onPersisted.run();
-        callback.accept(new OffsetCommitResult(ErrorCode.NONE, missingTopics));
+        callback.accept(new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics(), stored.positions()));
     }
 
     @Override

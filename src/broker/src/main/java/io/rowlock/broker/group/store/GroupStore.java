@@ -102,6 +102,12 @@ public interface GroupStore {
      *
      * @param lostSlots slots that are no longer held; their offsets were not persisted
      * @param missingTopics ids of topics that do not exist; only their offsets were skipped
+     * @param positions the offsets that {@code rowlock.consume} controls; commits from members did not change them
      */
-    record CommitResult(Set<Integer> lostSlots, Set<UUID> missingTopics) {}
+    record CommitResult(Set<Integer> lostSlots, Set<UUID> missingTopics, Set<OffsetKey> positions) {
+
+        public CommitResult(Set<Integer> lostSlots, Set<UUID> missingTopics) {
+            this(lostSlots, missingTopics, Set.of());
+        }
+    }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Periodically stores the log start offsets and high watermarks of the partitions that this node leads, so that SQL
- * views can show consumer lag. Sends only changes, one round at a time. While the store is unreachable, each round
+ * views can show consumer lag, and so that an unclean election lowers the positions of {@code rowlock.consume}. Sends only changes, one round at a time. While the store is unreachable, each round
  * tries again.
  */
 public final class ProgressReporter {
@@ -65,6 +65,7 @@ public final class ProgressReporter {
                 partition.key().index(),
                 view.leaderEpoch(),
                 view.leaderLog().startOffset(),
-                view.highWatermark());
+                view.highWatermark(),
+ view.epochStartOffset());
     }
 }

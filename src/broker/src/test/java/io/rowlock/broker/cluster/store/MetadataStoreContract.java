@@ -529,12 +529,12 @@ public abstract class MetadataStoreContract {
         NewTopic topic = topic("t", List.of(List.of(1), List.of(1)));
         created(topic);
         long version = image().version();
-        PartitionProgress first = new PartitionProgress(topic.id(), 0, 3, 0, 10);
-        PartitionProgress other = new PartitionProgress(topic.id(), 1, 3, 5, Long.MAX_VALUE);
+        PartitionProgress first = new PartitionProgress(topic.id(), 0, 3, 0, 10, 0);
+        PartitionProgress other = new PartitionProgress(topic.id(), 1, 3, 5, Long.MAX_VALUE, 0);
         Wait.result(store().reportProgress(List.of(first, other)));
         assertThat(progress(topic.id(), 0)).isEqualTo(first);
         assertThat(progress(topic.id(), 1)).isEqualTo(other);
-        PartitionProgress next = new PartitionProgress(topic.id(), 0, 3, 2, 10);
+        PartitionProgress next = new PartitionProgress(topic.id(), 0, 3, 2, 10, 0);
         Wait.result(secondStore().reportProgress(List.of(next)));
         assertThat(progress(topic.id(), 0)).isEqualTo(next);
         assertThat(progress(topic.id(), 1)).isEqualTo(other);
@@ -545,17 +545,17 @@ public abstract class MetadataStoreContract {
     void anOlderReportOverwritesNothing() {
         NewTopic topic = topic("t", List.of(List.of(1)));
         created(topic);
-        PartitionProgress newest = new PartitionProgress(topic.id(), 0, 4, 3, 8);
+        PartitionProgress newest = new PartitionProgress(topic.id(), 0, 4, 3, 8, 0);
         Wait.result(store().reportProgress(List.of(newest)));
         for (PartitionProgress older : List.of(
-                new PartitionProgress(topic.id(), 0, 3, 9, 9),
-                new PartitionProgress(topic.id(), 0, 4, 3, 7),
-                new PartitionProgress(topic.id(), 0, 4, 2, 8))) {
+                new PartitionProgress(topic.id(), 0, 3, 9, 9, 0),
+                new PartitionProgress(topic.id(), 0, 4, 3, 7, 0),
+                new PartitionProgress(topic.id(), 0, 4, 2, 8, 0))) {
             Wait.result(store().reportProgress(List.of(older)));
             assertThat(progress(topic.id(), 0)).isEqualTo(newest);
         }
         // A new leader may know less: what counts is what it says.
-        PartitionProgress next = new PartitionProgress(topic.id(), 0, 5, 0, 7);
+        PartitionProgress next = new PartitionProgress(topic.id(), 0, 5, 0, 7, 0);
         Wait.result(store().reportProgress(List.of(next)));
         assertThat(progress(topic.id(), 0)).isEqualTo(next);
     }
@@ -565,12 +565,12 @@ public abstract class MetadataStoreContract {
         NewTopic topic = topic("t", List.of(List.of(1)));
         NewTopic gone = topic("gone", List.of(List.of(1)));
         Wait.result(store().createTopics(List.of(topic, gone)));
-        PartitionProgress known = new PartitionProgress(topic.id(), 0, 0, 0, 1);
-        Wait.result(store().reportProgress(List.of(new PartitionProgress(gone.id(), 0, 0, 0, 1))));
+        PartitionProgress known = new PartitionProgress(topic.id(), 0, 0, 0, 1, 0);
+        Wait.result(store().reportProgress(List.of(new PartitionProgress(gone.id(), 0, 0, 0, 1, 0))));
         Wait.result(store().deleteTopics(List.of(gone.id())));
         assertThat(progress(gone.id(), 0)).isNull();
         Wait.result(store().reportProgress(List.of(
-                new PartitionProgress(gone.id(), 0, 0, 0, 1), new PartitionProgress(topic.id(), 1, 0, 0, 1), known)));
+                new PartitionProgress(gone.id(), 0, 0, 0, 1, 0), new PartitionProgress(topic.id(), 1, 0, 0, 1, 0), known)));
         assertThat(progress(gone.id(), 0)).isNull();
         assertThat(progress(topic.id(), 1)).isNull();
         assertThat(progress(topic.id(), 0)).isEqualTo(known);

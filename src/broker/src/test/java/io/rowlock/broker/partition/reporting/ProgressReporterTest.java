@@ -67,7 +67,7 @@ class ProgressReporterTest {
     }
 
     private static PartitionProgress progress(Partition partition, int leaderEpoch, long highWatermark) {
-        return new PartitionProgress(partition.key().topicId(), 0, leaderEpoch, 0, highWatermark);
+        return new PartitionProgress(partition.key().topicId(), 0, leaderEpoch, 0, highWatermark, 0);
     }
 
     @Test
