@@ -2,12 +2,14 @@ package io.rowlock.client;
 
 import io.rowlock.protocol.record.TimestampType;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A record that a {@link Consumer} has read. The application owns its byte arrays. */
 public final class IncomingRecord {
 
     private final TopicPartition partition;
+    private final @Nullable UUID topicId;
     private final long offset;
     private final int leaderEpoch;
     private final long timestampMillis;
@@ -18,6 +20,7 @@ public final class IncomingRecord {
 
     IncomingRecord(
             TopicPartition partition,
+            @Nullable UUID topicId,
             long offset,
             int leaderEpoch,
             long timestampMillis,
@@ -26,6 +29,7 @@ public final class IncomingRecord {
             byte @Nullable [] value,
             List<RecordHeader> headers) {
         this.partition = partition;
+        this.topicId = topicId;
         this.offset = offset;
         this.leaderEpoch = leaderEpoch;
         this.timestampMillis = timestampMillis;
@@ -45,6 +49,11 @@ public final class IncomingRecord {
 
     public TopicPartition topicPartition() {
         return partition;
+    }
+
+    /** Returns the id of the topic, which changes if the topic is re-created, or null if the broker reports none. */
+    public @Nullable UUID topicId() {
+        return topicId;
     }
 
     public long offset() {
@@ -83,6 +92,7 @@ public final class IncomingRecord {
     public IncomingRecord with(byte @Nullable [] otherValue, List<RecordHeader> otherHeaders) {
         return new IncomingRecord(
                 partition,
+                topicId,
                 offset,
                 leaderEpoch,
                 timestampMillis,

@@ -29,6 +29,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -231,6 +232,7 @@ public final class RowlockClient {
         @Override
         public IncomingRecord incomingRecord(
                 TopicPartition partition,
+                @Nullable UUID topicId,
                 long offset,
                 int leaderEpoch,
                 long timestampMillis,
@@ -239,7 +241,7 @@ public final class RowlockClient {
                 byte @Nullable [] value,
                 List<RecordHeader> headers) {
             return new IncomingRecord(
-                    partition, offset, leaderEpoch, timestampMillis, timestampType, key, value, headers);
+                    partition, topicId, offset, leaderEpoch, timestampMillis, timestampType, key, value, headers);
         }
 
         @Override

@@ -22,6 +22,7 @@ import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,7 @@ public abstract class ApiAccess {
 
     public abstract IncomingRecord incomingRecord(
             TopicPartition partition,
+            @Nullable UUID topicId,
             long offset,
             int leaderEpoch,
             long timestampMillis,

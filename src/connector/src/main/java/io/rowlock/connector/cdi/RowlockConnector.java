@@ -14,7 +14,12 @@ import io.rowlock.connector.converter.ChannelSignatures;
 import io.rowlock.connector.incoming.Broadcast;
 import io.rowlock.connector.incoming.IncomingChannel;
 import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.outgoing.OutboxChannel;
 import io.rowlock.connector.outgoing.OutgoingChannel;
+import io.rowlock.connector.sql.ExactlyOnce;
+import io.rowlock.connector.sql.SqlMethods;
+import io.rowlock.connector.sql.SqlModes;
+import io.rowlock.connector.sql.SqlRuntime;
 import io.rowlock.connector.transaction.ChannelTransactions;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -60,6 +65,8 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
 
     private final List<IncomingChannel> incoming = new CopyOnWriteArrayList<>();
     private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
+    private final List<OutboxChannel> outboxes = new CopyOnWriteArrayList<>();
+    private final SqlMethods sqlMethods = new SqlMethods();
 
     @Inject
     ExecutionHolder execution;
@@ -73,6 +80,9 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     @Inject
     Instance<OpenTelemetry> telemetries;
 
+    @Inject
+    Instance<SqlRuntime> sqlRuntime;
+
     /** @throws IllegalArgumentException if an attribute is invalid, which fails the application's start */
     @Override
     public Flow.Publisher<? extends Message<?>> getPublisher(Config config) {
@@ -82,15 +92,23 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         MigrationCheck migration = new MigrationCheck(beanManager);
         migration.checkIncoming(
                 settings.getChannel(), IncomingChannel.configuredGroup(settings).orElse(""));
+        SqlModes sql = sqlModes();
+        ExactlyOnce exactlyOnce = sql.exactlyOnce(
+                settings,
+                resolved.attributes(),
+                IncomingChannel.configuredGroup(settings).isPresent());
         IncomingChannel channel = new IncomingChannel(
                 vertx(),
                 settings,
                 resolved.attributes(),
                 telemetry(),
                 beans,
-                migration.addsSmallRyeMetadata(settings.getChannel()));
+                migration.addsSmallRyeMetadata(settings.getChannel()),
+                exactlyOnce);
         incoming.add(channel);
-        Multi<? extends Message<?>> messages = channel.messages();
+        Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
+                ? channel.messages().invoke(SqlMethods::bind)
+                : channel.messages();
         if (!settings.getBroadcast()) {
             return messages;
         }
@@ -107,6 +125,13 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         ConnectorAttributesOutgoingConfiguration settings =
                 new ConnectorAttributesOutgoingConfiguration(resolved.config());
         new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
+        if (settings.getOutbox()) {
+            OutboxChannel outbox =
+                    new OutboxChannel(sqlModes().outbox(settings), settings, resolved.attributes(), telemetry(), beans);
+            outboxes.add(outbox);
+            sqlMethods.addOutbox(settings.getChannel(), outbox::write);
+            return outbox.subscriber();
+        }
         OutgoingChannel channel = new OutgoingChannel(vertx(), settings, resolved.attributes(), telemetry(), beans);
         outgoing.add(channel);
         return channel.subscriber();
@@ -122,6 +147,19 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                         () -> new IllegalArgumentException(
                                 "Channel " + channel
                                         + ": io.rowlock.connector.KafkaTransactions needs an outgoing channel with connector=rowlock and a transactional.id"));
+    }
+
+    /** For the interceptor and the emitters of the Quarkus extension. */
+    public SqlMethods sqlMethods() {
+        return sqlMethods;
+    }
+
+    private SqlModes sqlModes() {
+        return new SqlModes(
+                sqlRuntime.isResolvable() ? sqlRuntime.get() : null,
+                new ChannelSignatures(beanManager),
+                ConfigProvider.getConfig(),
+                vertx());
     }
 
     private ResolvedConfig resolve(Config config, Direction direction) {
@@ -170,6 +208,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                     Object applicationEnds) {
         closeAll(incoming, IncomingChannel::close);
         closeAll(outgoing, OutgoingChannel::close);
+        closeAll(outboxes, OutboxChannel::close);
     }
 
     /** Closes the channels concurrently. Each applies its own timeout. */

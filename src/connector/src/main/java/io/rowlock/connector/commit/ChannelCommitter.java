@@ -279,6 +279,12 @@ public final class ChannelCommitter implements RebalanceListener {
         partitions = Map.copyOf(all);
     }
 
+    /** Drops the queued records of assigned partitions, which the caller has paused and will seek. */
+    public void restart(Set<TopicPartition> assigned) {
+        remove(assigned);
+        add(assigned);
+    }
+
     /** Drops queued records, waits for those in process, and commits. */
     @Override
     public Uni<Void> revoked(Consumer owner, Set<TopicPartition> removed) {

@@ -198,6 +198,19 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         defaultValue = "60000",
         description = "How long a transaction may stay open before the broker aborts it")
 @ConnectorAttribute(
+        name = "outbox",
+        type = "boolean",
+        direction = OUTGOING,
+        defaultValue = "false",
+        description =
+                "Whether records are written with `rowlock.produce` in the sender's SQL transaction, so that they "
+                        + "appear once if it commits and never otherwise. Needs the Quarkus extension")
+@ConnectorAttribute(
+        name = "datasource",
+        type = "string",
+        direction = INCOMING_AND_OUTGOING,
+        description = "The name of the datasource for `exactly-once` and `outbox`. Defaults to the default datasource")
+@ConnectorAttribute(
         name = "reply.topic",
         type = "string",
         direction = OUTGOING,
@@ -429,13 +442,23 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         description = "The age at which an unacknowledged record causes a warning in the log and in the health report. "
                 + "The health check stays up. 0 turns the warning off")
 @ConnectorAttribute(
+        name = "exactly-once",
+        type = "boolean",
+        direction = INCOMING,
+        defaultValue = "false",
+        description = "Whether the channel's `@Transactional` method advances the group's position with "
+                + "`rowlock.consume` in its own SQL transaction, so that each record takes effect once. Needs the "
+                + "Quarkus extension")
+@ConnectorAttribute(
         name = "failure-strategy",
         type = "string",
         direction = INCOMING,
         defaultValue = "fail",
-        description = "How a nack is handled. `fail` stops the channel. `ignore` skips the record. `dead-letter-queue` "
-                + "writes it to the dead-letter topic. `delayed-retry-topic` retries it later, and finally writes it "
-                + "to the dead-letter topic. Any other value is the `@Identifier` of a `FailureHandler.Factory` bean")
+        description =
+                "How a nack is handled. `fail` stops the channel. `ignore` skips the record. `dead-letter-queue` "
+                        + "writes it to the dead-letter topic. `delayed-retry-topic` retries it later, and finally writes it "
+                        + "to the dead-letter topic. `retry` delivers it again before any later record of its partition; it "
+                        + "needs `exactly-once`, and is the default there. Any other value is the `@Identifier` of a `FailureHandler.Factory` bean")
 @ConnectorAttribute(
         name = "dead-letter-queue.topic",
         type = "string",

@@ -18,10 +18,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,11 +62,21 @@ public final class ChannelSignatures {
     /** The methods that read a channel. */
     public List<Method> incomingMethods(String channel) {
         String name = TopicSelection.baseChannelName(channel);
+        return methods(method -> Arrays.stream(method.getAnnotationsByType(Incoming.class))
+                .anyMatch(incoming -> incoming.value().equals(name)));
+    }
+
+    /** The methods that write to a channel. */
+    public List<Method> outgoingMethods(String channel) {
+        return methods(method -> Arrays.stream(method.getAnnotationsByType(Outgoing.class))
+                .anyMatch(outgoing -> outgoing.value().equals(channel)));
+    }
+
+    private List<Method> methods(Predicate<Method> wanted) {
         return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .flatMap(bean -> members(bean.getBeanClass()::getDeclaredMethods))
                 .filter(method -> !method.isBridge())
-                .filter(method -> Arrays.stream(method.getAnnotationsByType(Incoming.class))
-                        .anyMatch(incoming -> incoming.value().equals(name)))
+                .filter(wanted)
                 .distinct()
                 .toList();
     }

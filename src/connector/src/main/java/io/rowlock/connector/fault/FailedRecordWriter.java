@@ -11,12 +11,14 @@ import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.OutgoingKafkaRecordMetadata;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.serde.DefaultSerde;
+import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.support.AuxiliaryTopics;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +36,22 @@ final class FailedRecordWriter {
 
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
 
-    private final Producer producer;
+    private final @Nullable Producer producer;
+    private final BiFunction<IncomingRecord, OutgoingRecord, Uni<Void>> sink;
     private final AuxiliaryTopics topics;
 
-    FailedRecordWriter(RowlockClient client) {
-        // Leave the size limit to the target topic, because the source topic already accepted the record.
-        this.producer = client.producer(
-                ProducerConfig.defaults().withBufferBytes(RECORD_BYTES_MAX).withRecordBytesMax(RECORD_BYTES_MAX));
+    /** @param exactlyOnce if it is not null, the records go through the outbox */
+    FailedRecordWriter(RowlockClient client, @Nullable ExactlyOnce exactlyOnce) {
+        if (exactlyOnce == null) {
+            // Leave the size limit to the target topic, because the source topic already accepted the record.
+            Producer own = client.producer(
+                    ProducerConfig.defaults().withBufferBytes(RECORD_BYTES_MAX).withRecordBytesMax(RECORD_BYTES_MAX));
+            this.producer = own;
+            this.sink = (failed, copy) -> own.send(copy).replaceWithVoid();
+        } else {
+            this.producer = null;
+            this.sink = exactlyOnce::writeWithPosition;
+        }
         this.topics = new AuxiliaryTopics(client.admin());
     }
 
@@ -84,7 +95,7 @@ final class FailedRecordWriter {
     }
 
     /**
-     * Writes the record, and completes when the broker has acknowledged it.
+     * Writes the record, and completes when the broker has acknowledged it, or when it is ready for the outbox.
      *
      * @param metadata the nack's metadata. An {@link OutgoingKafkaRecordMetadata} in it overrides the defaults
      */
@@ -93,9 +104,14 @@ final class FailedRecordWriter {
         String target = overrides == null || overrides.getTopic() == null ? topic : overrides.getTopic();
         LOG.log(System.Logger.Level.WARNING, "Processing of {0} failed; writing it to topic {1}", record, target);
         return topics.ensureExists(target, record.topic())
-                .chain(partitions -> producer.send(copy(
-                        record, target, record.partition() < partitions ? record.partition() : -1, headers, overrides)))
-                .replaceWithVoid();
+                .chain(partitions -> sink.apply(
+                        record,
+                        copy(
+                                record,
+                                target,
+                                record.partition() < partitions ? record.partition() : -1,
+                                headers,
+                                overrides)));
     }
 
     private static OutgoingRecord copy(
@@ -124,6 +140,6 @@ final class FailedRecordWriter {
     }
 
     Uni<Void> close() {
-        return producer.close(CLOSE_LIMIT);
+        return producer == null ? Uni.createFrom().voidItem() : producer.close(CLOSE_LIMIT);
     }
 }

@@ -6,12 +6,14 @@ import io.rowlock.connector.FailureHandler;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.ports.SystemClock;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link FailureHandler} that also names the topics that it uses. Creates the handler for a channel's
@@ -38,13 +40,19 @@ public interface FailureStrategy extends FailureHandler {
             ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             RowlockClient client,
-            ApplicationBeans beans) {
-        return switch (config.getFailureStrategy()) {
+            ApplicationBeans beans,
+            @Nullable ExactlyOnce exactlyOnce) {
+        String strategy = exactlyOnce == null ? config.getFailureStrategy() : exactlyOnce.failureStrategy();
+        if (exactlyOnce != null && strategy.equals(ExactlyOnce.RETRY)) {
+            // The channel's PositionHandler rewinds the partition.
+            return logging(config.getChannel(), "retrying", strategy);
+        }
+        return switch (strategy) {
             case "fail" -> (record, reason, metadata) -> Uni.createFrom().failure(reason);
-            case "ignore" -> ignoring(config.getChannel());
-            case "dead-letter-queue" -> deadLetters(config, new FailedRecordWriter(client));
+            case "ignore" -> logging(config.getChannel(), "skipping", strategy);
+            case "dead-letter-queue" -> deadLetters(config, new FailedRecordWriter(client, exactlyOnce));
             case "delayed-retry-topic" -> {
-                FailedRecordWriter records = new FailedRecordWriter(client);
+                FailedRecordWriter records = new FailedRecordWriter(client, exactlyOnce);
                 yield new DelayedRetryStrategy(config, records, deadLetters(config, records), new SystemClock());
             }
             default ->
@@ -66,12 +74,13 @@ public interface FailureStrategy extends FailureHandler {
         };
     }
 
-    private static FailureStrategy ignoring(String channel) {
+    private static FailureStrategy logging(String channel, String action, String strategy) {
         System.Logger log = System.getLogger(FailureStrategy.class.getName());
         return (record, reason, metadata) -> {
             log.log(
                     System.Logger.Level.WARNING,
-                    "Channel " + channel + ": skipping the failed record " + record + " (failure-strategy=ignore)",
+                    "Channel " + channel + ": " + action + " the failed record " + record + " (failure-strategy="
+                            + strategy + ")",
                     reason);
             return Uni.createFrom().voidItem();
         };

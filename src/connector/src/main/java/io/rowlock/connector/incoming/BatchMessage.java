@@ -3,6 +3,7 @@ package io.rowlock.connector.incoming;
 import io.rowlock.connector.IncomingKafkaRecord;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeMetadata;
+import io.rowlock.connector.sql.RecordClaim;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.providers.locals.LocalContextMetadata;
 import java.util.ArrayList;
@@ -32,6 +33,11 @@ final class BatchMessage {
         boolean isRaw = api.decoderOf(api.metadataOf(records.get(0))).defersPayloads();
         Metadata metadata = Metadata.of(
                 api.batchMetadata(records.stream().map(api::metadataOf).toList()), context);
+        if (records.get(0).getMetadata(RecordClaim.class).isPresent()) {
+            metadata = metadata.with(new RecordClaim.Batch(records.stream()
+                    .flatMap(record -> record.getMetadata(RecordClaim.class).stream())
+                    .toList()));
+        }
         Object smallRyes = ForeignTypes.HAS_SMALLRYE_METADATA
                 ? SmallRyeMetadata.batch(api.metadataOf(records.get(0)).getChannel(), records)
                 : null;

@@ -15,6 +15,7 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
+import io.rowlock.connector.sql.PositionHandler;
 import io.rowlock.connector.support.ApiAccess;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
@@ -72,12 +73,19 @@ final class ChannelSource {
     private final Shared shared;
     private final ChannelCommitter committer;
     private final PartitionLeases leases;
+    private final @Nullable PositionHandler positions;
     private final Consumer consumer;
 
-    ChannelSource(Shared shared, ChannelCommitter committer, PartitionLeases leases, Consumer consumer) {
+    ChannelSource(
+            Shared shared,
+            ChannelCommitter committer,
+            PartitionLeases leases,
+            @Nullable PositionHandler positions,
+            Consumer consumer) {
         this.shared = shared;
         this.committer = committer;
         this.leases = leases;
+        this.positions = positions;
         this.consumer = consumer;
     }
 
@@ -234,7 +242,8 @@ final class ChannelSource {
         IncomingRecord record = admitted.record();
         DeliveredRecord delivery = admitted.delivery();
         // Call the commit handler first, because it must also see records that fail to deserialize.
-        List<Object> handlerMetadata = committer.metadata(record);
+        List<Object> handlerMetadata =
+                positions == null ? committer.metadata(record) : List.of(positions.claim(delivery.partition(), record));
         RecordDecoder decoder = shared.decoder();
         Decoded decoded = admitted.decoder().apply(record);
         IncomingRecord unwrapped = decoded.record();

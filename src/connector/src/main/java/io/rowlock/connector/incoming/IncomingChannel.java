@@ -21,6 +21,8 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.sql.ExactlyOnce;
+import io.rowlock.connector.sql.PositionHandler;
 import io.rowlock.connector.support.AuxiliaryTopics;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
@@ -57,6 +59,7 @@ public final class IncomingChannel {
     private final ConnectorAttributesIncomingConfiguration config;
     private final Map<String, String> attributes;
     private final ApplicationBeans beans;
+    private final @Nullable ExactlyOnce exactlyOnce;
     private final String name;
     private final Duration revokeTimeout;
     private final Duration unackedWarningAge;
@@ -81,10 +84,12 @@ public final class IncomingChannel {
             Map<String, String> attributes,
             OpenTelemetry telemetry,
             ApplicationBeans beans,
-            boolean addsSmallRyeMetadata) {
+            boolean addsSmallRyeMetadata,
+            @Nullable ExactlyOnce exactlyOnce) {
         this.config = config;
         this.attributes = attributes;
         this.beans = beans;
+        this.exactlyOnce = exactlyOnce;
         name = config.getChannel();
         revokeTimeout = Duration.ofMillis(config.getRevokeTimeout());
         unackedWarningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
@@ -94,7 +99,7 @@ public final class IncomingChannel {
         client.connect();
         health = new ChannelHealth(config, client);
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
-        failures = FailureStrategy.of(config, attributes, client, beans);
+        failures = FailureStrategy.of(config, attributes, client, beans, exactlyOnce);
         String group = configuredGroup(config).orElseGet(this::randomGroup);
         shared = new ChannelSource.Shared(
                 name,
@@ -131,14 +136,19 @@ public final class IncomingChannel {
 
     private ChannelSource newSource(
             String group, OffsetReset reset, Subscription subscription, RebalanceListener applicationListener) {
-        CommitStrategy strategy = CommitStrategy.of(config);
-        CommitHandler handler = strategy == CommitStrategy.CUSTOM
+        PositionHandler positions =
+                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, group, client.eventLoop(), this::fail);
+        CommitStrategy strategy = positions == null ? CommitStrategy.of(config) : CommitStrategy.CUSTOM;
+        CommitHandler handler = positions == null && strategy == CommitStrategy.CUSTOM
                 ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, group, attributes)
-                : null;
+                : positions;
         // An application's rebalance listener may seek to other offsets.
         boolean resumes = config.getAssignSeek().isEmpty() && applicationListener == RebalanceListener.NONE;
         ChannelCommitter commits =
                 new ChannelCommitter(strategy, handler, resumes, client.eventLoop(), new SystemClock(), revokeTimeout);
+        if (positions != null) {
+            positions.attach(commits);
+        }
         RebalanceListener listener = new ChainedRebalanceListener(
                 commits,
                 handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
@@ -151,6 +161,7 @@ public final class IncomingChannel {
                 shared,
                 commits,
                 leases,
+                positions,
                 client.consumer(settings, subscription, new ChainedRebalanceListener(leases, listener)));
     }
 

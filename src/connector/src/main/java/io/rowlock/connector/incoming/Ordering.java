@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 record Ordering(boolean byKey, int maxConcurrency) {
 
     /**
-     * Returns null if the channel does not set {@code ordered}.
+     * Returns null if the channel does not set {@code ordered}. An exactly-once channel of single records is ordered by partition.
      *
      * @throws IllegalArgumentException if the attributes are invalid or conflict
      */
     static @Nullable Ordering of(ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes) {
-        String order = attributes.get("ordered");
+        String order = config.getExactlyOnce() && !config.getBatch() ? "partition" : attributes.get("ordered");
         boolean hasState =
                 config.getCommitStrategy().filter("checkpoint"::equals).isPresent();
         if (hasState && (config.getBatch() || "key".equals(order))) {

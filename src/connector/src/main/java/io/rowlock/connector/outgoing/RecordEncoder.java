@@ -85,7 +85,7 @@ final class RecordEncoder {
     }
 
     /**
-     * Called by the channel's {@link SerdeWorker}.
+     * Called by one thread at a time.
      *
      * @throws RuntimeException of any kind if key or payload cannot be written
      */

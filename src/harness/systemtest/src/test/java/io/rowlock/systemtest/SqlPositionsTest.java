@@ -50,7 +50,8 @@ class SqlPositionsTest {
         TopicPartition partition = filledPartition();
         try (Admin admin = Clients.admin(node)) {
             try (Consumer<byte[], byte[]> consumer = member("billing", partition)) {
-                for (ConsumerRecord<byte[], byte[]> record : Clients.pollCount(consumer, 5).subList(0, 3)) {
+                for (ConsumerRecord<byte[], byte[]> record :
+                        Clients.pollCount(consumer, 5).subList(0, 3)) {
                     assertThat(consume("billing", partition, record.offset())).isTrue();
                 }
                 assertThatThrownBy(consumer::commitSync)

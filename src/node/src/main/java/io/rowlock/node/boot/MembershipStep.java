@@ -134,9 +134,11 @@ final class MembershipStep implements Step {
                 new NodeFeatures(FeatureLevels.SUPPORTED, settings.featureUpgrade()),
                 DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()),
                 new NodeSecurity(
-                        settings.listeners(false).stream().anyMatch(ListenerSettings::authenticates),
-                        ClusterSecret.generate())
-.withAuthorization(settings.broker().allowEveryoneIfNoAclFound(), settings.broker().superUsers()));
+                                settings.listeners(false).stream().anyMatch(ListenerSettings::authenticates),
+                                ClusterSecret.generate())
+                        .withAuthorization(
+                                settings.broker().allowEveryoneIfNoAclFound(),
+                                settings.broker().superUsers()));
     }
 
     static <T> T await(CompletionStage<T> stage, Duration limit) throws InterruptedException {

@@ -79,7 +79,11 @@ final class SchemaMigration {
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .dataSource(dataSource)
-                .placeholders(Map.of("outbox-1", InstallScript.part("outbox-1"), "position-rules-1", InstallScript.part("position-rules-1")))
+                .placeholders(Map.of(
+                        "outbox-1",
+                        InstallScript.part("outbox-1"),
+                        "position-rules-1",
+                        InstallScript.part("position-rules-1")))
                 .lockRetryCount(-1)
                 .callbacks(announcement);
     }

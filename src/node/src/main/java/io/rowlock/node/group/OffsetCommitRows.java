@@ -1,8 +1,7 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.store.GroupWriteValidator;
-import java.util.List;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.StoredText;
@@ -13,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -159,8 +159,8 @@ final class OffsetCommitRows {
         }
     }
 
-    private static Written writeMany(
-            Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits) throws SQLException {
+    private static Written writeMany(Connection connection, Map<Integer, Long> held, Collection<OffsetCommit> commits)
+            throws SQLException {
         try (PreparedStatement commit = connection.prepareStatement(MANY)) {
             bind(commit, held, commits);
             Set<Integer> lost = new HashSet<>(held.keySet());

@@ -49,16 +49,13 @@ final class PositionRows {
             """;
 
     private static final String RESET = SlotRows.OWNED
-            + record(
-                    "k.next_offset, k.epoch, coalesce(k.epoch, k.partition_epoch), k.metadata",
-                    """
+            + record("k.next_offset, k.epoch, coalesce(k.epoch, k.partition_epoch), k.metadata", """
                     (SELECT c.slot, c.group_id, topic_id, partition_index, c.next_offset, c.metadata,
                         CASE WHEN c.epoch >= 0 THEN c.epoch END AS epoch, t.leader_epoch AS partition_epoch
                     FROM unnest(?::smallint[], ?::text[], ?::uuid[], ?::integer[], ?::bigint[], ?::integer[], ?::text[])
                         AS c (slot, group_id, topic_id, partition_index, next_offset, epoch, metadata)
                     JOIN rowlock.topic_partition AS t USING (topic_id, partition_index)) AS k
-                    """,
-                    KEY)
+                    """, KEY)
             + "SELECT slot FROM owned";
 
     private static final String NO_OFFSET = "NULL::bigint, NULL::integer, NULL::integer, NULL::text";

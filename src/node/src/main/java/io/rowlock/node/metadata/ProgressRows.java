@@ -91,7 +91,11 @@ final class ProgressRows {
             report.setObject(
                     5,
                     reports.stream().mapToLong(PartitionProgress::highWatermark).toArray());
-            report.setObject(6, reports.stream().mapToLong(PartitionProgress::epochStartOffset).toArray());
+            report.setObject(
+                    6,
+                    reports.stream()
+                            .mapToLong(PartitionProgress::epochStartOffset)
+                            .toArray());
             report.executeUpdate();
         }
     }

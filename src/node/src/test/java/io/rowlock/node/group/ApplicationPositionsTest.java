@@ -38,7 +38,8 @@ class ApplicationPositionsTest extends ConsumeContract {
 
     @BeforeEach
     void install() throws SQLException {
-        if (TestDatabase.ask(cluster, "SELECT count(*) FROM pg_database WHERE datname = 'positions'").equals("0")) {
+        if (TestDatabase.ask(cluster, "SELECT count(*) FROM pg_database WHERE datname = 'positions'")
+                .equals("0")) {
             TestDatabase.run(cluster, "CREATE DATABASE positions");
         }
         try (Connection connection = connect()) {
@@ -57,8 +58,10 @@ class ApplicationPositionsTest extends ConsumeContract {
         assertThat(query("SELECT rowlock.reset_position('g', 't', 0, 5, 0)")).isEqualTo("t");
         String version = query("SELECT version FROM rowlock.stored_position('g', 't', 0)");
         assertThat(consume("5, 5, '" + TOPIC + "'")).isTrue();
-        assertThat(query("SELECT rowlock.reset_position('g', 't', 0, 5, " + version + ")")).isEqualTo("f");
-        assertThat(query("SELECT next_offset FROM rowlock.stored_position('g', 't', 0)")).isEqualTo("6");
+        assertThat(query("SELECT rowlock.reset_position('g', 't', 0, 5, " + version + ")"))
+                .isEqualTo("f");
+        assertThat(query("SELECT next_offset FROM rowlock.stored_position('g', 't', 0)"))
+                .isEqualTo("6");
 
         assertThat(query("SELECT rowlock.reset_position('g', 't', 0, 2)")).isEqualTo("t");
         assertThatThrownBy(() -> consume("6, 6")).hasMessageStartingWith("RL001");

@@ -138,7 +138,8 @@ class ClusterPositionsTest extends ConsumeContract {
         assertThat(commit(offset(KEY, 50, true), offset(new OffsetKey("g", TOPIC, 1), 50, true)))
                 .containsExactly(KEY);
         assertThat(committed("g")).containsExactlyInAnyOrder(7L, 50L);
-        assertThat(query("SELECT committed_offset FROM rowlock.v_lag WHERE partition = 0")).isEqualTo("7");
+        assertThat(query("SELECT committed_offset FROM rowlock.v_lag WHERE partition = 0"))
+                .isEqualTo("7");
     }
 
     @Test
@@ -157,7 +158,8 @@ class ClusterPositionsTest extends ConsumeContract {
     @ValueSource(booleans = {true, false})
     void aDeletedPositionIsAnOrdinaryOffsetAgain(boolean wholeGroup) {
         consume("9");
-        Wait.result(wholeGroup ? groups.deleteGroups(held, Set.of("g")) : groups.deleteOffsets(held, List.of(KEY, KEY)));
+        Wait.result(
+                wholeGroup ? groups.deleteGroups(held, Set.of("g")) : groups.deleteOffsets(held, List.of(KEY, KEY)));
         assertThat(committed("g")).isEmpty();
         assertThat(commit(offset(KEY, 2, true))).isEmpty();
         assertThat(committed("g")).containsExactly(2L);
@@ -222,7 +224,8 @@ class ClusterPositionsTest extends ConsumeContract {
 
     @Test
     void anUnknownPartitionIsRejected() {
-        assertThatThrownBy(() -> query("SELECT rowlock.consume('g', 't', 2, 0)")).hasMessageStartingWith("42704");
+        assertThatThrownBy(() -> query("SELECT rowlock.consume('g', 't', 2, 0)"))
+                .hasMessageStartingWith("42704");
     }
 
     @Test
@@ -262,7 +265,9 @@ class ClusterPositionsTest extends ConsumeContract {
 
     private void enforce(boolean allowIfNoAcl, Set<String> superUsers) {
         Wait.result(metadata.updateEntries(entries -> {
-            new NodeSecurity(true, null).withAuthorization(allowIfNoAcl, superUsers).store(entries, 1);
+            new NodeSecurity(true, null)
+                    .withAuthorization(allowIfNoAcl, superUsers)
+                    .store(entries, 1);
             return true;
         }));
     }

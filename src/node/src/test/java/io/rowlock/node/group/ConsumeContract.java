@@ -44,7 +44,8 @@ abstract class ConsumeContract {
 
     /** @param arguments the offset and the optional arguments, for partition 0 of group {@code g} */
     static boolean consume(Connection connection, String arguments) {
-        return query(connection, "SELECT rowlock.consume('g', 't', 0, " + arguments + ")").equals("t");
+        return query(connection, "SELECT rowlock.consume('g', 't', 0, " + arguments + ")")
+                .equals("t");
     }
 
     boolean consume(String arguments) {
@@ -82,7 +83,8 @@ abstract class ConsumeContract {
             CompletableFuture<Boolean> successor = CompletableFuture.supplyAsync(() -> consume("0"));
             Wait.until(
                     "the successor waits",
-                    () -> query("SELECT count(*) FROM pg_locks WHERE NOT granted").equals("1"));
+                    () -> query("SELECT count(*) FROM pg_locks WHERE NOT granted")
+                            .equals("1"));
             if (zombieCommits) {
                 zombie.commit();
             } else {

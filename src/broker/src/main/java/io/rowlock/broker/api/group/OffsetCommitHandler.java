@@ -119,7 +119,12 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             if (error == ErrorCode.NONE && topic != null) {
                 OffsetKey key = new OffsetKey(request.groupId(), topic.id(), requested.partitionIndex());
                 offsets.add(new OffsetCommit(
-                        key, requested.committedOffset(), requested.committedLeaderEpoch(), metadata, retention, request.generationIdOrMemberEpoch() >= 0));
+                        key,
+                        requested.committedOffset(),
+                        requested.committedLeaderEpoch(),
+                        metadata,
+                        retention,
+                        request.generationIdOrMemberEpoch() >= 0));
                 awaited.add(result);
             }
             return result.setErrorCode(error.code());

@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster.security;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.List;
 import io.rowlock.broker.cluster.image.EntryEditor;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,10 @@ public record NodeSecurity(boolean authenticates, @Nullable ClusterSecret propos
         return new NodeSecurity(
                 authenticates,
                 proposedSecret,
-                Stream.concat(Stream.of(Boolean.toString(allowIfNoAcl)), superUsers.stream().sorted()).toList());
+                Stream.concat(
+                                Stream.of(Boolean.toString(allowIfNoAcl)),
+                                superUsers.stream().sorted())
+                        .toList());
     }
 
     /**

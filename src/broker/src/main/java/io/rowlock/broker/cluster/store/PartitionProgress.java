@@ -10,7 +10,8 @@ import java.util.UUID;
  * @param highWatermark consumers see the offsets below it
  * @param epochStartOffset the log end offset when the leader epoch began
  */
-public record PartitionProgress(UUID topicId, int partition, int leaderEpoch, long logStartOffset, long highWatermark, long epochStartOffset) {
+public record PartitionProgress(
+        UUID topicId, int partition, int leaderEpoch, long logStartOffset, long highWatermark, long epochStartOffset) {
 
     /** Whether this may replace {@code before}. Epochs never decrease, and neither do offsets within an epoch. */
     public boolean isNewerThan(PartitionProgress before) {

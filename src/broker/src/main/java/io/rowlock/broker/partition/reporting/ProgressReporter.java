@@ -66,6 +66,6 @@ public final class ProgressReporter {
                 view.leaderEpoch(),
                 view.leaderLog().startOffset(),
                 view.highWatermark(),
- view.epochStartOffset());
+                view.epochStartOffset());
     }
 }

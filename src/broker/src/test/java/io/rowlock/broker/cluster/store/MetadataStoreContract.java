@@ -570,7 +570,9 @@ public abstract class MetadataStoreContract {
         Wait.result(store().deleteTopics(List.of(gone.id())));
         assertThat(progress(gone.id(), 0)).isNull();
         Wait.result(store().reportProgress(List.of(
-                new PartitionProgress(gone.id(), 0, 0, 0, 1, 0), new PartitionProgress(topic.id(), 1, 0, 0, 1, 0), known)));
+                new PartitionProgress(gone.id(), 0, 0, 0, 1, 0),
+                new PartitionProgress(topic.id(), 1, 0, 0, 1, 0),
+                known)));
         assertThat(progress(gone.id(), 0)).isNull();
         assertThat(progress(topic.id(), 1)).isNull();
         assertThat(progress(topic.id(), 0)).isEqualTo(known);

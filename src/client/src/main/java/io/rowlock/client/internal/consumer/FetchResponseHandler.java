@@ -85,7 +85,7 @@ final class FetchResponseHandler {
                     handleTruncation(partition, data.divergingEpoch());
                 } else {
                     partition.bindTopicId(topicId);
-                    addRecords(partition, data);
+                    addRecords(partition, topicId, data);
                 }
             }
             case OFFSET_OUT_OF_RANGE -> handleOutOfRange(partition);
@@ -108,12 +108,13 @@ final class FetchResponseHandler {
         }
     }
 
-    private void addRecords(AssignedPartition partition, PartitionData data) {
+    private void addRecords(AssignedPartition partition, UUID topicId, PartitionData data) {
         List<AbortedTransaction> aborted = data.abortedTransactions();
         if (data.records() instanceof BufferRecords records && records.sizeInBytes() > 0) {
             try {
                 FetchedRecords fetched = new FetchedRecords(
                         partition.id(),
+                        topicId,
                         partition.fetchPosition(),
                         records.buffer(),
                         new AbortedTransactionFilter(aborted == null ? List.of() : aborted));

@@ -16,6 +16,7 @@ import io.rowlock.protocol.record.RecordReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ final class FetchedRecords {
     /** The approximate size of a chunk: large enough to justify a worker thread, and small enough to keep in memory. */
     private static final int CHUNK_BYTES = 256 * 1024;
 
+    private static final UUID NO_TOPIC_ID = new UUID(0, 0);
+
     /** The limit on a decompressed batch, far above what producers create. */
     private static final long BATCH_BYTES_MAX = 1L << 30;
 
@@ -39,6 +42,7 @@ final class FetchedRecords {
     record Chunk(List<IncomingRecord> records, LogPosition next) {}
 
     private final TopicPartition partition;
+    private final @Nullable UUID topicId;
     private final AbortedTransactionFilter aborted;
     private final ByteBuf batches;
     private final LogPosition end;
@@ -50,8 +54,14 @@ final class FetchedRecords {
      * @param received is not modified; a partial batch at its end is ignored
      * @throws CorruptRecordException if the first batch has an invalid header
      */
-    FetchedRecords(TopicPartition partition, LogPosition from, ByteBuf received, AbortedTransactionFilter aborted) {
+    FetchedRecords(
+            TopicPartition partition,
+            UUID topicId,
+            LogPosition from,
+            ByteBuf received,
+            AbortedTransactionFilter aborted) {
         this.partition = partition;
+        this.topicId = topicId.equals(NO_TOPIC_ID) ? null : topicId;
         this.aborted = aborted;
         this.next = from;
         int index = received.readerIndex();
@@ -144,6 +154,7 @@ final class FetchedRecords {
                     into.add(ApiAccess.get()
                             .incomingRecord(
                                     partition,
+                                    topicId,
                                     reader.offset(),
                                     batch.partitionLeaderEpoch(),
                                     reader.timestamp(),

@@ -1,0 +1,81 @@
+package io.rowlock.connector.sql;
+
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Set;
+import javax.sql.DataSource;
+
+/** The datasource of one channel. Thread-safe. */
+public final class Database {
+
+    /** The statements of a transaction. */
+    interface Work<T> {
+        T on(Connection connection) throws SQLException;
+    }
+
+    /** SQLSTATE classes: invalid data, missing schema, missing function or right, and exceeded limit. */
+    private static final Set<String> PERMANENT_CLASSES = Set.of("22", "3F", "42", "54");
+
+    /** A missing feature level, and a re-created topic. */
+    private static final Set<String> PERMANENT_STATES = Set.of("55000", "RL002");
+
+    private final DataSource source;
+    private final SqlRuntime runtime;
+    private final Vertx vertx;
+
+    Database(DataSource source, SqlRuntime runtime, Vertx vertx) {
+        this.source = source;
+        this.runtime = runtime;
+        this.vertx = vertx;
+    }
+
+    public SqlRuntime runtime() {
+        return runtime;
+    }
+
+    /** Runs {@code work} in the calling thread's JTA transaction. Blocks. */
+    <T> T inCurrentTransaction(Work<T> work) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            if (connection.getAutoCommit()) {
+                throw new SQLException("The datasource is not in a JTA transaction. Use the channel in a @Transactional"
+                        + " method, and do not disable the datasource's transactions");
+            }
+            return work.on(connection);
+        }
+    }
+
+    /** Runs {@code work} in a transaction of its own, on a worker thread. */
+    <T> Uni<T> inOwnTransaction(Work<T> work) {
+        return Uni.createFrom()
+                .completionStage(
+                        () -> vertx.executeBlocking(() -> commit(work), false).toCompletionStage());
+    }
+
+    private <T> T commit(Work<T> work) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            connection.setAutoCommit(false);
+            try {
+                T result = work.on(connection);
+                connection.commit();
+                return result;
+            } catch (SQLException | RuntimeException e) {
+                try {
+                    connection.rollback();
+                } catch (SQLException broken) {
+                    e.addSuppressed(broken);
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** Whether a failure needs an operator, so that a retry is useless. */
+    static boolean isPermanent(Throwable failure) {
+        String state = failure instanceof SQLException sql ? sql.getSQLState() : null;
+        return state != null
+                && (PERMANENT_STATES.contains(state)
+                        || PERMANENT_CLASSES.stream().anyMatch(state::startsWith));
+    }
+}

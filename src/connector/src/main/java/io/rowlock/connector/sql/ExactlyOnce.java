@@ -1,0 +1,44 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.OutgoingRecord;
+import io.smallrye.mutiny.Uni;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The state that the consumers of one exactly-once channel share with its failure strategy. Thread-safe. */
+public final class ExactlyOnce {
+
+    /** The failure strategy that delivers a failed record again. */
+    public static final String RETRY = "retry";
+
+    final String name;
+    final Database database;
+    final boolean isBatch;
+    final boolean repeatsFailures;
+    /** The claims of the records that are neither acknowledged nor failed. Records are compared by identity. */
+    final Map<IncomingRecord, RecordClaim> claims = new ConcurrentHashMap<>();
+
+    private final String failureStrategy;
+
+    ExactlyOnce(String name, Database database, boolean isBatch, String failureStrategy) {
+        this.name = name;
+        this.database = database;
+        this.isBatch = isBatch;
+        this.failureStrategy = failureStrategy;
+        this.repeatsFailures = failureStrategy.equals(RETRY);
+    }
+
+    public String failureStrategy() {
+        return failureStrategy;
+    }
+
+    /** Holds the dead letter or retry of a failed record for the transaction that advances the position past it. */
+    public Uni<Void> writeWithPosition(IncomingRecord failed, OutgoingRecord copy) {
+        RecordClaim claim = claims.get(failed);
+        if (claim != null) {
+            claim.copy = copy;
+        }
+        return Uni.createFrom().voidItem();
+    }
+}

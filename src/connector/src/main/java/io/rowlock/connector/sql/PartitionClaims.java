@@ -1,0 +1,108 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.commit.PartitionAckTracker;
+import io.rowlock.connector.sql.RecordClaim.State;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The open claims of one partition in offset order, from an assignment or a rewind until the next one. Thread-safe. */
+final class PartitionClaims {
+
+    static final long NO_OFFSET = -1;
+
+    final Database database;
+    final String group;
+    final TopicPartition id;
+    final PartitionAckTracker tracker;
+    /** The offset to read again if the group has no position yet, or {@link #NO_OFFSET}. */
+    final long rewindOffset;
+
+    private final Deque<RecordClaim> open = new ArrayDeque<>();
+    private volatile boolean isActive;
+    private long expected;
+    private int failures;
+    private @Nullable IncomingRecord lastCommitted;
+
+    PartitionClaims(
+            Database database,
+            String group,
+            TopicPartition id,
+            PartitionAckTracker tracker,
+            long rewindOffset,
+            int failures) {
+        this.database = database;
+        this.group = group;
+        this.id = id;
+        this.tracker = tracker;
+        this.rewindOffset = rewindOffset;
+        this.failures = failures;
+    }
+
+    synchronized void activate(long position) {
+        expected = position;
+        isActive = true;
+    }
+
+    void deactivate() {
+        isActive = false;
+    }
+
+    /** False until the position is loaded, and after a rewind or a revocation. The records are then not processed. */
+    boolean isActive() {
+        return isActive;
+    }
+
+    synchronized RecordClaim add(IncomingRecord record) {
+        RecordClaim claim = new RecordClaim(this, record, expected);
+        expected = record.offset() + 1;
+        open.add(claim);
+        return claim;
+    }
+
+    /** Returns {@code own} with the failed claims before and between them, which the same transaction must pass. */
+    synchronized List<RecordClaim> withFailed(List<RecordClaim> own) {
+        Set<RecordClaim> missing = new HashSet<>(own);
+        List<RecordClaim> all = new ArrayList<>();
+        for (RecordClaim claim : open) {
+            if (missing.remove(claim) || (claim.state == State.FAILED && !missing.isEmpty())) {
+                all.add(claim);
+            }
+        }
+        // A retried method finds its claims removed if an earlier attempt has committed.
+        return missing.isEmpty() ? all : own;
+    }
+
+    /** Removes the committed claims at the start, and returns the failed ones that follow them. */
+    synchronized List<RecordClaim> leadingFailures() {
+        while (!open.isEmpty() && open.element().state == State.COMMITTED) {
+            lastCommitted = open.remove().record;
+            failures = 0;
+        }
+        return open.stream().takeWhile(claim -> claim.state == State.FAILED).toList();
+    }
+
+    /** Returns the offset of the oldest open claim, or {@link #NO_OFFSET}. */
+    synchronized long firstOpenOffset() {
+        return open.isEmpty() ? NO_OFFSET : open.element().record.offset();
+    }
+
+    /** Counts a failure, and returns the number since the last committed record. */
+    synchronized int countFailure() {
+        return ++failures;
+    }
+
+    /** Returns the position to mirror, or null if no record was committed. */
+    synchronized @Nullable OffsetAndMetadata position() {
+        return lastCommitted == null
+                ? null
+                : new OffsetAndMetadata(lastCommitted.offset() + 1, lastCommitted.leaderEpoch(), StoredPositions.TAG);
+    }
+}

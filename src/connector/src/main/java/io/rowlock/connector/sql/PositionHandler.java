@@ -1,0 +1,321 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.client.Consumer;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.CommitHandler;
+import io.rowlock.connector.commit.ChannelCommitter;
+import io.rowlock.connector.commit.PartitionAckTracker;
+import io.rowlock.connector.sql.RecordClaim.State;
+import io.rowlock.connector.support.Timers;
+import io.smallrye.mutiny.Uni;
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commit strategy of an exactly-once consumer. It starts each partition at its position, rewinds it after a transaction that did
+ * not commit, and mirrors the positions of an application's database to the group. Confined to the client's event loop, except for
+ * {@link #claim}.
+ */
+public final class PositionHandler implements CommitHandler {
+
+    private static final System.Logger LOG = System.getLogger(PositionHandler.class.getName());
+
+    private static final long BACKOFF_MIN_MILLIS = 100;
+    private static final long BACKOFF_MAX_MILLIS = 10_000;
+
+    private final ExactlyOnce channel;
+    private final String group;
+    private final Executor loop;
+    private final java.util.function.Consumer<Throwable> failChannel;
+    private final Map<TopicPartition, PartitionClaims> partitions = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, OffsetAndMetadata> mirrored = new HashMap<>();
+    private @Nullable ChannelCommitter committer;
+    private boolean isMirrored;
+    /** The transactions that pass failed records run one at a time. */
+    private CompletableFuture<?> lastPass = CompletableFuture.completedFuture(null);
+
+    public PositionHandler(
+            ExactlyOnce channel, String group, Executor loop, java.util.function.Consumer<Throwable> failChannel) {
+        this.channel = channel;
+        this.group = group;
+        this.loop = loop;
+        this.failChannel = failChannel;
+    }
+
+    /** Sets the committer that calls this handler. Call it before the consumer starts. */
+    public void attach(ChannelCommitter owner) {
+        committer = owner;
+    }
+
+    private ChannelCommitter committer() {
+        return Objects.requireNonNull(committer);
+    }
+
+    /**
+     * Returns the metadata for a record's message. Call it in offset order, from one thread.
+     *
+     * @param tracker identifies the assignment or rewind under which the record was fetched
+     */
+    public RecordClaim claim(PartitionAckTracker tracker, IncomingRecord record) {
+        PartitionClaims partition = partitions.get(record.topicPartition());
+        if (partition == null || partition.tracker != tracker || !partition.isActive()) {
+            partition = new PartitionClaims(
+                    channel.database, group, record.topicPartition(), tracker, PartitionClaims.NO_OFFSET, 0);
+        }
+        RecordClaim claim = partition.add(record);
+        channel.claims.put(record, claim);
+        return claim;
+    }
+
+    /** Returns at once, because the database may be down for longer than a rebalance may take. */
+    @Override
+    public Uni<Void> assigned(Consumer consumer, Set<TopicPartition> added) {
+        consumer.pause(added);
+        load(
+                consumer,
+                added.stream()
+                        .map(id -> track(id, PartitionClaims.NO_OFFSET, 0))
+                        .toList(),
+                0);
+        return Uni.createFrom().voidItem();
+    }
+
+    private PartitionClaims track(TopicPartition id, long rewindOffset, int failures) {
+        PartitionAckTracker tracker =
+                Objects.requireNonNull(committer().partitions().get(id));
+        PartitionClaims partition = new PartitionClaims(channel.database, group, id, tracker, rewindOffset, failures);
+        partitions.put(id, partition);
+        return partition;
+    }
+
+    private List<PartitionClaims> stillAssigned(Collection<PartitionClaims> some) {
+        return some.stream().filter(each -> !each.tracker.isRevoked()).toList();
+    }
+
+    /** Reads the positions of paused partitions, and resumes them there. */
+    private void load(Consumer consumer, List<PartitionClaims> paused, int failures) {
+        Set<TopicPartition> ids = ids(stillAssigned(paused));
+        if (ids.isEmpty()) {
+            return;
+        }
+        channel.database
+                .inOwnTransaction(connection -> StoredPositions.read(connection, group, ids))
+                .chain(stored -> consumer.committed(ids)
+                        .chain(committed -> stored.isMirrored()
+                                ? reconcile(consumer, paused, stored, committed)
+                                : Uni.createFrom().item(committed)))
+                .emitOn(loop)
+                .subscribe()
+                .with(
+                        starts -> stillAssigned(paused).forEach(each -> resume(consumer, each, starts.get(each.id))),
+                        failure -> {
+                            if (Database.isPermanent(failure)) {
+                                failChannel.accept(failure);
+                            } else if (!stillAssigned(paused).isEmpty()) {
+                                LOG.log(
+                                        Level.WARNING,
+                                        "Channel {0} failed to load the positions of {1}, and retries: {2}",
+                                        channel.name,
+                                        ids,
+                                        failure);
+                                loadLater(consumer, paused, failures + 1);
+                            }
+                        });
+    }
+
+    private static Set<TopicPartition> ids(Collection<PartitionClaims> some) {
+        return some.stream().map(each -> each.id).collect(Collectors.toSet());
+    }
+
+    private void loadLater(Consumer consumer, List<PartitionClaims> paused, int failures) {
+        long delay = Math.min(BACKOFF_MAX_MILLIS, BACKOFF_MIN_MILLIS << Math.min(failures - 1, 16));
+        Runnable retry = () -> {
+            // The loop of a closed channel accepts no tasks.
+            if (!stillAssigned(paused).isEmpty()) {
+                loop.execute(() -> load(consumer, paused, failures));
+            }
+        };
+        var unused = Timers.SCHEDULER.schedule(retry, delay, TimeUnit.MILLISECONDS);
+    }
+
+    /** Stores an operator's resets, and then commits the stored positions with the tag. */
+    private Uni<Map<TopicPartition, OffsetAndMetadata>> reconcile(
+            Consumer consumer,
+            List<PartitionClaims> paused,
+            StoredPositions stored,
+            Map<TopicPartition, OffsetAndMetadata> committed) {
+        return channel.database
+                .inOwnTransaction(connection -> stored.applyResets(connection, committed))
+                .emitOn(loop)
+                .call(starts -> {
+                    isMirrored = true;
+                    // After a revocation, the commit could overwrite a reset that was made meanwhile.
+                    starts.keySet().retainAll(ids(stillAssigned(paused)));
+                    return commit(consumer, starts);
+                });
+    }
+
+    /** Seeks to the committed offset and not to its number, so that its leader epoch reveals a truncation. */
+    private static void resume(Consumer consumer, PartitionClaims partition, @Nullable OffsetAndMetadata start) {
+        partition.activate(start == null ? 0 : start.offset());
+        consumer.seek(
+                partition.id,
+                start == null && partition.rewindOffset != PartitionClaims.NO_OFFSET
+                        ? StartOffset.at(partition.rewindOffset)
+                        : StartOffset.committed());
+        consumer.resume(Set.of(partition.id));
+    }
+
+    @Override
+    public Uni<Void> done(Consumer consumer, IncomingRecord record) {
+        RecordClaim claim = channel.claims.remove(record);
+        if (claim == null || !claim.partition.isActive()) {
+            return Uni.createFrom().voidItem();
+        }
+        return switch (claim.state) {
+            case COMMITTED, FAILED -> passFailures(consumer, claim.partition);
+            case UNCOMMITTED -> rewind(consumer, claim.partition, claim.problem);
+            case DELIVERED ->
+                Uni.createFrom()
+                        .failure(new IllegalStateException(record + " was acknowledged outside the @Transactional"
+                                + " method of exactly-once channel " + channel.name
+                                + ". Remove the interceptor or decorator that acknowledges it"));
+        };
+    }
+
+    @Override
+    public Uni<Void> failed(Consumer consumer, IncomingRecord record) {
+        RecordClaim claim = channel.claims.remove(record);
+        if (claim == null || !claim.partition.isActive()) {
+            return Uni.createFrom().voidItem();
+        }
+        if (channel.repeatsFailures) {
+            return rewind(consumer, claim.partition, null);
+        }
+        claim.state = State.FAILED;
+        return passFailures(consumer, claim.partition);
+    }
+
+    /** Advances the position past the failed records that are next. Those behind an open record wait for its transaction. */
+    private Uni<Void> passFailures(Consumer consumer, PartitionClaims partition) {
+        if (partition.leadingFailures().isEmpty()) {
+            return Uni.createFrom().voidItem();
+        }
+        CompletableFuture<Void> pass =
+                lastPass.thenCompose(before -> passNow(consumer, partition).subscribeAsCompletionStage());
+        // The caller receives the failure, which must not end later passes.
+        lastPass = pass.handle((done, failure) -> true);
+        return Uni.createFrom().completionStage(pass);
+    }
+
+    private Uni<Void> passNow(Consumer consumer, PartitionClaims partition) {
+        List<RecordClaim> failed = partition.leadingFailures();
+        if (failed.isEmpty() || !partition.isActive()) {
+            return Uni.createFrom().voidItem();
+        }
+        return channel.database
+                .inOwnTransaction(connection -> RecordClaim.advance(connection, failed))
+                .emitOn(loop)
+                .onItemOrFailure()
+                .transformToUni((isNew, failure) -> {
+                    if (failure != null) {
+                        return rewind(consumer, partition, failure);
+                    }
+                    failed.forEach(claim -> claim.state = State.COMMITTED);
+                    return passNow(consumer, partition);
+                });
+    }
+
+    /**
+     * Drops the fetched records of a partition, and reads them again after a backoff. Fails for a permanent {@code problem}. In batch
+     * mode it rewinds all partitions with open claims, because their prefetched batches cannot be processed in part.
+     */
+    private Uni<Void> rewind(Consumer consumer, PartitionClaims partition, @Nullable Throwable problem) {
+        if (problem != null && Database.isPermanent(problem)) {
+            return Uni.createFrom().failure(problem);
+        }
+        if (!partition.isActive()) {
+            return Uni.createFrom().voidItem();
+        }
+        LOG.log(
+                Level.WARNING,
+                "Channel {0} reads {1} again from offset {2,number,#}: {3}",
+                channel.name,
+                partition.id,
+                partition.firstOpenOffset(),
+                problem == null ? "the transaction did not commit" : problem);
+        List<PartitionClaims> affected = channel.isBatch
+                ? partitions.values().stream()
+                        .filter(each -> each.firstOpenOffset() != PartitionClaims.NO_OFFSET)
+                        .toList()
+                : List.of(partition);
+        int failures = partition.countFailure();
+        affected.forEach(PartitionClaims::deactivate);
+        consumer.pause(ids(affected));
+        // The pause is a task on the loop. The new trackers must follow it, or they would admit records from before the
+        // seek.
+        return Uni.createFrom().voidItem().emitOn(loop).invoke(() -> {
+            List<PartitionClaims> old = stillAssigned(affected);
+            committer().restart(ids(old));
+            loadLater(
+                    consumer,
+                    old.stream()
+                            .map(each -> track(each.id, each.firstOpenOffset(), failures))
+                            .toList(),
+                    failures);
+        });
+    }
+
+    @Override
+    public Uni<Void> commitDue(Consumer consumer) {
+        return mirror(consumer, partitions.keySet());
+    }
+
+    private Uni<Void> mirror(Consumer consumer, Set<TopicPartition> ids) {
+        Map<TopicPartition, OffsetAndMetadata> due = new HashMap<>();
+        partitions.forEach((id, partition) -> {
+            OffsetAndMetadata position = partition.position();
+            if (isMirrored && position != null && ids.contains(id) && !position.equals(mirrored.get(id))) {
+                due.put(id, position);
+            }
+        });
+        return commit(consumer, due);
+    }
+
+    private Uni<Void> commit(Consumer consumer, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return offsets.isEmpty()
+                ? Uni.createFrom().voidItem()
+                : consumer.commit(offsets).invoke(() -> mirrored.putAll(offsets));
+    }
+
+    @Override
+    public Uni<Void> revoked(Consumer consumer, Set<TopicPartition> removed) {
+        Uni<Void> lastMirror = mirror(consumer, removed);
+        return lost(consumer, removed).chain(() -> lastMirror);
+    }
+
+    @Override
+    public Uni<Void> lost(Consumer consumer, Set<TopicPartition> removed) {
+        for (TopicPartition id : removed) {
+            PartitionClaims partition = partitions.remove(id);
+            if (partition != null) {
+                partition.deactivate();
+            }
+        }
+        return Uni.createFrom().voidItem();
+    }
+}

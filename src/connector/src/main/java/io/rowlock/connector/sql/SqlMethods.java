@@ -1,0 +1,168 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.sql.RecordClaim.State;
+import io.smallrye.reactive.messaging.GenericPayload;
+import io.smallrye.reactive.messaging.providers.locals.LocalContextMetadata;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@code @Transactional} {@code @Incoming} method inside its transaction: advances the position before the body, and writes the
+ * result to the outbox after it. Thread-safe.
+ */
+public final class SqlMethods {
+
+    /** The key of a message in its own Vert.x context, where the runtime calls the method. */
+    private static final String MESSAGE = SqlMethods.class.getName();
+
+    private record Traits(List<String> outgoing, boolean isRetried) {}
+
+    private final Map<String, Consumer<Message<?>>> outboxes = new ConcurrentHashMap<>();
+    private final Map<Method, Traits> traits = new ConcurrentHashMap<>();
+
+    /** Makes a message available to {@link #invoke}. */
+    public static void bind(Message<?> message) {
+        message.getMetadata(LocalContextMetadata.class)
+                .ifPresent(local -> local.context().putLocal(MESSAGE, message));
+    }
+
+    /** @param writer writes a message in the calling thread's transaction */
+    public void addOutbox(String channel, Consumer<Message<?>> writer) {
+        outboxes.put(channel, writer);
+    }
+
+    /** Returns the writer of a channel in outbox mode, or null for any other channel. */
+    public @Nullable Consumer<Message<?>> outbox(String channel) {
+        return outboxes.get(channel);
+    }
+
+    /** Returns the body's result, or null if the body was skipped or its result is in the outbox. */
+    public @Nullable Object invoke(SqlRuntime runtime, Method method, Callable<@Nullable Object> body)
+            throws Exception {
+        Traits known = traits.computeIfAbsent(
+                method, any -> new Traits(SqlModes.outgoingChannels(method), SqlModes.isRetried(method)));
+        List<Consumer<Message<?>>> writers = known.outgoing().stream()
+                .map(outboxes::get)
+                .filter(Objects::nonNull)
+                .toList();
+        Context context = Vertx.currentContext();
+        Message<?> message = context == null ? null : context.getLocal(MESSAGE);
+        if (message == null && writers.isEmpty()) {
+            return body.call();
+        }
+        Callable<@Nullable Object> attempt = () -> attempt(runtime, message, writers, body);
+        if (message != null) {
+            // An intercepted method that the body calls must not take this message for its own.
+            context.removeLocal(MESSAGE);
+        }
+        try {
+            // The interceptor of @Retry runs inside the transaction, which would retain the writes of a failed attempt.
+            return known.isRetried() ? runtime.inNewTransaction(attempt) : attempt.call();
+        } finally {
+            if (message != null) {
+                context.putLocal(MESSAGE, message);
+            }
+        }
+    }
+
+    private static @Nullable Object attempt(
+            SqlRuntime runtime,
+            @Nullable Message<?> message,
+            List<Consumer<Message<?>>> writers,
+            Callable<@Nullable Object> body)
+            throws Exception {
+        List<RecordClaim> claims = message == null ? List.of() : claims(message);
+        if (!claims.isEmpty() && !advance(runtime, claims)) {
+            return null;
+        }
+        Object result;
+        try {
+            result = body.call();
+        } catch (Exception e) {
+            if (!claims.isEmpty()) {
+                // JTA commits after a checked exception, which would skip the record.
+                runtime.setRollbackOnly();
+            }
+            throw e;
+        }
+        if (result == null || writers.isEmpty()) {
+            return result;
+        }
+        Message<?> outgoing = outgoing(message == null ? Message.of(result) : message, result);
+        writers.forEach(writer -> writer.accept(outgoing));
+        return null;
+    }
+
+    private static List<RecordClaim> claims(Message<?> message) {
+        return message.getMetadata(RecordClaim.Batch.class)
+                .map(RecordClaim.Batch::claims)
+                .or(() -> message.getMetadata(RecordClaim.class).map(List::of))
+                .orElse(List.of());
+    }
+
+    /** The runtime acknowledges the incoming message, so the outgoing one gets only its metadata. */
+    private static Message<?> outgoing(Message<?> incoming, Object result) {
+        if (result instanceof Message<?> whole) {
+            return whole;
+        }
+        Message<Object> derived = Message.of(result, incoming.getMetadata());
+        return result instanceof GenericPayload<?> payload ? payload.toMessage(derived) : derived;
+    }
+
+    /** Returns whether the body runs. Otherwise the claims' state tells the channel whether to deliver the records again. */
+    private static boolean advance(SqlRuntime runtime, List<RecordClaim> claims) {
+        claims.forEach(claim -> claim.state = State.UNCOMMITTED);
+        if (!claims.stream().allMatch(claim -> claim.partition.isActive())) {
+            return false;
+        }
+        Map<TopicPartition, List<RecordClaim>> ranges = new TreeMap<>(StoredPositions.LOCK_ORDER);
+        claims.forEach(claim -> ranges.computeIfAbsent(claim.partition.id, id -> new ArrayList<>())
+                .add(claim));
+        ranges.replaceAll((id, own) -> own.get(0).partition.withFailed(own));
+        try {
+            boolean isNew = claims.get(0)
+                    .partition
+                    .database
+                    .inCurrentTransaction(connection -> advance(connection, ranges.values()));
+            runtime.afterCompletion(isCommitted -> {
+                if (isCommitted) {
+                    ranges.values().forEach(range -> range.forEach(claim -> claim.state = State.COMMITTED));
+                }
+            });
+            return isNew;
+        } catch (SQLException e) {
+            // The record is not at fault, so the failure strategy must not see this.
+            claims.forEach(claim -> claim.problem = e);
+            runtime.setRollbackOnly();
+            return false;
+        }
+    }
+
+    private static boolean advance(Connection connection, Collection<List<RecordClaim>> ranges) throws SQLException {
+        Set<Boolean> outcomes = new HashSet<>();
+        for (List<RecordClaim> range : ranges) {
+            outcomes.add(RecordClaim.advance(connection, range));
+        }
+        if (outcomes.size() > 1) {
+            throw RecordClaim.partlyProcessed();
+        }
+        return outcomes.contains(true);
+    }
+}

@@ -1,0 +1,218 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.converter.ChannelSignatures;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.MutinyEmitter;
+import io.smallrye.reactive.messaging.Targeted;
+import io.smallrye.reactive.messaging.annotations.Blocking;
+import io.vertx.core.Vertx;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets up the attributes {@code exactly-once} and {@code outbox}. Throws {@link IllegalArgumentException} for a channel whose attributes
+ * or methods would break the guarantee.
+ */
+public final class SqlModes {
+
+    private static final String FAULT_TOLERANCE = "org.eclipse.microprofile.faulttolerance.";
+
+    private static final List<Class<?>> ASYNCHRONOUS =
+            List.of(CompletionStage.class, Uni.class, Flow.Publisher.class, Flow.Subscriber.class);
+
+    private final @Nullable SqlRuntime runtime;
+    private final ChannelSignatures signatures;
+    private final Config root;
+    private final Vertx vertx;
+
+    /** @param runtime null if the application lacks the extension, JTA or a datasource */
+    public SqlModes(@Nullable SqlRuntime runtime, ChannelSignatures signatures, Config root, Vertx vertx) {
+        this.runtime = runtime;
+        this.signatures = signatures;
+        this.root = root;
+        this.vertx = vertx;
+    }
+
+    /** Returns null for a channel that is not exactly-once. */
+    public @Nullable ExactlyOnce exactlyOnce(
+            ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes, boolean hasGroup) {
+        if (!config.getExactlyOnce()) {
+            return null;
+        }
+        Rules rules = new Rules("Channel " + config.getChannel() + " cannot be exactly-once: ");
+        Database database = database(rules, config.getDatasource());
+        rules.require(hasGroup, "positions belong to a group. Set group.id");
+        rules.require(
+                config.getCommitStrategy().isEmpty() && !config.getEnableAutoCommit(),
+                "the transaction commits the offset. Remove commit-strategy and enable.auto.commit");
+        rules.require(config.getAssignSeek().isEmpty(), "it starts at the stored position. Remove assign-seek");
+        rules.require(
+                !"key".equals(attributes.get("ordered")),
+                "a position needs records in partition order. Remove ordered=key");
+        List<Method> methods = signatures.incomingMethods(config.getChannel());
+        rules.require(
+                methods.size() == 1
+                        && !config.getBroadcast()
+                        && signatures
+                                .injectedTypes(TopicSelection.baseChannelName(config.getChannel()))
+                                .isEmpty(),
+                "one transaction must process each record. Use one @Incoming method, without broadcast or @Channel");
+        Method method = methods.get(0);
+        checkMethod(rules, method, database.runtime());
+        rules.require(
+                !hasAnnotation(method, FAULT_TOLERANCE + "Fallback"),
+                "the @Fallback of " + name(method) + " would run without the position. Use failure-strategy instead");
+        String strategy = attributes.getOrDefault("failure-strategy", ExactlyOnce.RETRY);
+        rules.require(
+                !isUnordered(method) || !(config.getBatch() || strategy.equals("delayed-retry-topic")),
+                name(method) + " would process batches or retries of a partition concurrently."
+                        + " Make it ordered, and set concurrency instead");
+        for (String output : outgoingChannels(method)) {
+            rules.require(
+                    isOutbox(output),
+                    "a crash after the commit would lose the result of " + name(method)
+                            + ". Set outbox=true on channel " + output);
+            rules.require(
+                    outgoingAttribute(output, "datasource").equals(config.getDatasource()),
+                    "one transaction cannot span 2 datasources. Set the same datasource on channel " + output);
+        }
+        return new ExactlyOnce(config.getChannel(), database, config.getBatch(), strategy);
+    }
+
+    /** Whether the method of an incoming channel returns its results to an outbox. */
+    public boolean feedsOutbox(String channel) {
+        return runtime != null
+                && signatures.incomingMethods(channel).stream()
+                        .flatMap(method -> outgoingChannels(method).stream())
+                        .anyMatch(this::isOutbox);
+    }
+
+    /** Returns the database of a channel in outbox mode. */
+    public Database outbox(ConnectorAttributesOutgoingConfiguration config) {
+        Rules rules = new Rules("Channel " + config.getChannel() + " cannot use the outbox: ");
+        Database database = database(rules, config.getDatasource());
+        rules.require(
+                config.getTransactionalId().isEmpty(), "the SQL transaction replaces Kafka's. Remove transactional.id");
+        for (Method method : signatures.outgoingMethods(config.getChannel())) {
+            checkMethod(rules, method, database.runtime());
+            rules.require(
+                    outgoingChannels(method).stream().allMatch(this::isOutbox),
+                    "all @Outgoing channels of " + name(method) + " need outbox=true");
+        }
+        for (Type injected : signatures.injectedTypes(config.getChannel())) {
+            Type raw = injected instanceof ParameterizedType generic ? generic.getRawType() : injected;
+            rules.require(
+                    raw == Emitter.class || raw == MutinyEmitter.class,
+                    raw.getTypeName() + " does not send in the caller's transaction. Inject Emitter or MutinyEmitter");
+        }
+        return database;
+    }
+
+    private Database database(Rules rules, Optional<String> name) {
+        if (runtime == null) {
+            throw rules.violation("it needs the extension quarkus-rowlock and a JDBC datasource with JTA");
+        }
+        return new Database(runtime.dataSource(name.orElse(null)), runtime, vertx);
+    }
+
+    private static void checkMethod(Rules rules, Method method, SqlRuntime runtime) {
+        rules.require(
+                runtime.isTransactional(method) && method.getAnnotationsByType(Incoming.class).length > 0,
+                name(method) + " needs @Incoming, and @Transactional with the type REQUIRED or REQUIRES_NEW");
+        Class<?> returned = method.getReturnType();
+        rules.require(
+                method.getParameterCount() > 0
+                        && Stream.concat(Stream.of(returned), Arrays.stream(method.getParameterTypes()))
+                                .noneMatch(SqlModes::isAsynchronous),
+                name(method) + " must finish its work before it returns. Do not use Uni, CompletionStage or streams");
+        Acknowledgment ack = method.getAnnotation(Acknowledgment.class);
+        rules.require(
+                Arrays.stream(method.getParameterTypes()).noneMatch(Message.class::isAssignableFrom)
+                        && (ack == null || ack.value() == Acknowledgment.Strategy.POST_PROCESSING),
+                "the commit acknowledges the record. Remove @Acknowledgment from " + name(method)
+                        + ", and take a payload or a ConsumerRecord instead of a Message");
+        rules.require(
+                (returned == void.class || !returned.isPrimitive()) && !Targeted.class.isAssignableFrom(returned),
+                name(method) + " cannot return " + returned.getSimpleName()
+                        + ". Return a wrapper type, or send with emitters");
+    }
+
+    private static boolean isAsynchronous(Class<?> type) {
+        return ASYNCHRONOUS.stream().anyMatch(each -> each.isAssignableFrom(type))
+                || type.getName().contains("reactive.streams.")
+                || type.getName().startsWith("org.reactivestreams.");
+    }
+
+    private static boolean isUnordered(Method method) {
+        Blocking blocking = method.getAnnotation(Blocking.class);
+        return (blocking != null && !blocking.ordered())
+                || hasAnnotation(method, "io.smallrye.common.annotation.RunOnVirtualThread");
+    }
+
+    static boolean isRetried(Method method) {
+        return hasAnnotation(method, FAULT_TOLERANCE + "Retry")
+                || hasAnnotation(method, "io.smallrye.faulttolerance.api.ApplyGuard");
+    }
+
+    private static boolean hasAnnotation(Method method, String className) {
+        return Stream.of(method.getAnnotations(), method.getDeclaringClass().getAnnotations())
+                .flatMap(Arrays::stream)
+                .map(Annotation::annotationType)
+                .anyMatch(type -> type.getName().equals(className));
+    }
+
+    static List<String> outgoingChannels(Method method) {
+        return Arrays.stream(method.getAnnotationsByType(Outgoing.class))
+                .map(Outgoing::value)
+                .toList();
+    }
+
+    private boolean isOutbox(String channel) {
+        return outgoingAttribute(channel, "outbox").map(Boolean::parseBoolean).orElse(false);
+    }
+
+    /** Reads the application's configuration, because the runtime creates outgoing channels after incoming ones. */
+    private Optional<String> outgoingAttribute(String channel, String attribute) {
+        return Stream.of("outgoing." + channel, "outgoing.\"" + channel + "\"", "connector." + ConnectorAttributes.NAME)
+                .flatMap(scope ->
+                        root.getOptionalValue("mp.messaging." + scope + "." + attribute, String.class).stream())
+                .findFirst();
+    }
+
+    private static String name(Method method) {
+        return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+    }
+
+    private record Rules(String prefix) {
+
+        void require(boolean holds, String problem) {
+            if (!holds) {
+                throw violation(problem);
+            }
+        }
+
+        IllegalArgumentException violation(String problem) {
+            return new IllegalArgumentException(prefix + problem);
+        }
+    }
+}
