@@ -62,6 +62,7 @@ public final class BrokerInProcess implements AutoCloseable {
     private final List<CallerRunsOwner> owners = List.of(owner("owner-0"), owner("owner-1"));
     private final ExecutorService workers = Executors.newFixedThreadPool(4);
     private final HeldSyncs syncs = new HeldSyncs(workers);
+    private final HeldSyncs logins = new HeldSyncs(workers);
     private final LogDirectory directory;
     private final MetadataCache metadata;
     private final Broker broker;
@@ -202,7 +203,7 @@ public final class BrokerInProcess implements AutoCloseable {
                         workers,
                         workers,
                         workers,
-                        workers,
+                        logins,
                         workers),
                 directory,
                 new Broker.Stores(store, groupStore, store),
@@ -303,6 +304,11 @@ public final class BrokerInProcess implements AutoCloseable {
 
     HeldSyncs syncs() {
         return syncs;
+    }
+
+    /** The checks of passwords and tokens. */
+    HeldSyncs logins() {
+        return logins;
     }
 
     /** Those that only the broker has. */

@@ -20,10 +20,10 @@ public final class FrameReader {
     private static final int GROWTH = 4;
 
     private final ByteBufAllocator allocator;
-    private final MemoryBudget budget;
     private final int configuredFrameBytesMax;
     private final int receiveBytes;
     private final ReceiveBufferSizer size;
+    private MemoryBudget budget;
     private @Nullable ReceiveBuffer current;
     private long heldBytes;
     private int frameBytesMax;
@@ -40,6 +40,11 @@ public final class FrameReader {
     /** Limits the following frames to {@code bytes}, or to the configured limit if that is lower. */
     public void limitFrames(int bytes) {
         frameBytesMax = Math.min(bytes, configuredFrameBytesMax);
+    }
+
+    /** Charges later allocations and releases to {@code other}. The caller moves the bytes that are charged now. */
+    void chargeTo(MemoryBudget other) {
+        budget = other;
     }
 
     /** Returns the size of the buffers that lent frames keep alive, besides the current buffer. */

@@ -7,6 +7,8 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import io.rowlock.ports.Scheduler;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Controls the reading of a connection's socket: supplies its buffers, and pauses it while the memory budget is
@@ -20,7 +22,12 @@ public final class SocketReceiver {
     private final Scheduler scheduler;
     private final Runnable resumed;
     private final Consumer<String> reject;
+    private final MemoryBudget budget;
+    private @Nullable SeparateMemory separate;
     private int overdrafts;
+
+    /** @param counter has no limit, so the reader never waits for it */
+    private record SeparateMemory(MemoryBudget counter, LongConsumer usage) {}
 
     /**
      * @param resumed runs when memory is granted
@@ -34,6 +41,7 @@ public final class SocketReceiver {
             Consumer<String> reject) {
         this.channel = channel;
         this.limits = shared.limits();
+        this.budget = shared.budget();
         this.reader = new FrameReader(shared.allocator(), shared.budget(), limits);
         this.claim = new MemoryClaim(shared.budget(), reader, channel, this::granted);
         this.scheduler = scheduler;
@@ -43,6 +51,25 @@ public final class SocketReceiver {
 
     public FrameReader reader() {
         return reader;
+    }
+
+    /**
+     * Takes the buffers from outside the shared budget, until {@link #useSharedMemory}. Call it before the first read.
+     *
+     * @param usage receives the buffers' total size after each read, and must bound it by closing connections
+     */
+    public void useSeparateMemory(LongConsumer usage) {
+        separate = new SeparateMemory(new MemoryBudget(Long.MAX_VALUE), usage);
+        reader.chargeTo(separate.counter());
+    }
+
+    /** Moves the buffers to the shared budget, unless they are already there. */
+    public void useSharedMemory() {
+        if (separate != null) {
+            budget.force(Math.toIntExact(separate.counter().used()));
+            reader.chargeTo(budget);
+            separate = null;
+        }
     }
 
     /** Makes the channel read into the reader's buffers, and count its unsent bytes. TLS must already be installed. */
@@ -67,6 +94,9 @@ public final class SocketReceiver {
         if (read && !reader.makeRoom()) {
             claim.await();
             read = false;
+        }
+        if (separate != null) {
+            separate.usage().accept(separate.counter().used());
         }
         if (read != channel.config().isAutoRead()) {
             channel.config().setAutoRead(read);

@@ -58,6 +58,7 @@ final class ClientConnection implements RequestHandler {
     private final BoundedLog log;
     private final PendingLogins pendingLogins;
     private final Runnable close;
+    private final boolean needsLogin;
     /** Null if the listener does not use SASL. */
     private final @Nullable SaslSession sasl;
     /** Null on a client listener. */
@@ -97,18 +98,33 @@ final class ClientConnection implements RequestHandler {
                         connection,
                         Objects.requireNonNull(authenticator).peers(),
                         authenticator.settings().timeout(),
-                        () -> pendingLogins.remove(close))
+                        this::admit)
                 : null;
         this.throttle = quotas == null ? null : new ConnectionThrottle(connection, quotas);
         this.sasl = security.protocol().usesSasl()
                 ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
                 : null;
         this.authorizer = apis.authorizer().forConnection(connection.remoteAddress());
-        if (sasl != null
+        this.needsLogin = sasl != null
                 || (peer != null
-                        && Objects.requireNonNull(authenticator).peers().isRequired())) {
+                        && Objects.requireNonNull(authenticator).peers().isRequired());
+        if (needsLogin || security.tls() != null) {
             pendingLogins.add(close);
+            connection.receiver().useSeparateMemory(bytes -> pendingLogins.charge(close, bytes));
         }
+    }
+
+    /** Called when the TLS handshake is accepted. */
+    void handshakeAccepted() {
+        if (!needsLogin) {
+            admit();
+        }
+    }
+
+    /** Ends the limits of a pending login. */
+    private void admit() {
+        pendingLogins.remove(close);
+        connection.receiver().useSharedMemory();
     }
 
     @Override
@@ -192,9 +208,6 @@ final class ClientConnection implements RequestHandler {
     public void closed() {
         closed = true;
         pendingLogins.remove(close);
-        if (throttle != null) {
-            throttle.closed();
-        }
         if (sasl != null) {
             sasl.closed();
         }
@@ -232,7 +245,7 @@ final class ClientConnection implements RequestHandler {
     void authenticated(Principal identity) {
         principal = identity;
         if (sasl != null) {
-            pendingLogins.remove(close);
+            admit();
         }
     }
 

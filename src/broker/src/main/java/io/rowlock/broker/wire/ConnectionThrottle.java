@@ -4,12 +4,9 @@ import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.net.server.ServerConnection;
-import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiKey;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies quotas to one client connection. While the client is throttled, no request is read (KIP-219). Confined to the event loop. */
@@ -17,8 +14,6 @@ final class ConnectionThrottle {
 
     private final ServerConnection connection;
     private final QuotaManager quotas;
-    private final Set<Scheduler.Timer> timers = new HashSet<>();
-    private boolean closed;
 
     /** Charges the connection to the quota of its address. */
     ConnectionThrottle(ServerConnection connection, QuotaManager quotas) {
@@ -42,21 +37,8 @@ final class ConnectionThrottle {
 
     /** A wait below the timers' resolution stays in the bucket, and adds to a later one. */
     void mute(Duration time) {
-        if (closed || time.toMillis() == 0) {
-            return;
+        if (time.toMillis() > 0) {
+            connection.mute(time);
         }
-        Scheduler.Timer[] timer = new Scheduler.Timer[1];
-        timer[0] = connection.scheduler().schedule(time, () -> {
-            timers.remove(timer[0]);
-            connection.resume();
-        });
-        timers.add(timer[0]);
-        connection.pause();
-    }
-
-    /** A timer would retain the closed connection for as long as the throttle lasts. */
-    void closed() {
-        closed = true;
-        timers.forEach(Scheduler.Timer::cancel);
     }
 }

@@ -41,17 +41,22 @@ final class TlsAuthentication implements RequestHandler {
             return;
         }
         if (name == null || kind != ListenerKind.CLIENT || client.security().protocol() != SecurityProtocol.SSL) {
-            accepted = true;
+            accept();
             return;
         }
         var principal = client.security().principalMapping().map(name);
         if (principal.isPresent()) {
             client.authenticated(principal.get());
-            accepted = true;
+            accept();
         } else {
             audit(name, "no rule in ssl.principal.mapping.rules maps the certificate to a user");
             connection.close();
         }
+    }
+
+    private void accept() {
+        accepted = true;
+        client.handshakeAccepted();
     }
 
     private static @Nullable String certifiedName(SSLSession session) {

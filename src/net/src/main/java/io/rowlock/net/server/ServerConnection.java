@@ -25,6 +25,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,8 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private final Scheduler scheduler;
     private final RequestHandler handler;
     private final ResponseQueue inFlight;
+    /** Cancelled at the disconnect, because a timer would retain the connection until it fires. */
+    private final List<Scheduler.Timer> muteTimers = new ArrayList<>();
 
     private @Nullable ChannelHandlerContext context;
     private boolean handshaking;
@@ -94,7 +98,15 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     /** Accepts no requests for {@code time}, to throttle a client that exceeds its quota. */
     public void mute(Duration time) {
-        scheduler.schedule(time, this::resume);
+        if (closed) {
+            return;
+        }
+        Scheduler.Timer[] timer = new Scheduler.Timer[1];
+        timer[0] = scheduler.schedule(time, () -> {
+            muteTimers.remove(timer[0]);
+            resume();
+        });
+        muteTimers.add(timer[0]);
         pause();
     }
 
@@ -112,6 +124,11 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     /** Lowers the frame limit until the client has authenticated. {@link Integer#MAX_VALUE} restores it. */
     public void limitFrames(int bytes) {
         reader.limitFrames(bytes);
+    }
+
+    /** Controls which memory the connection's frames use. */
+    public SocketReceiver receiver() {
+        return receiver;
     }
 
     /** Stops accepting requests, responds to those in flight, and then closes. */
@@ -167,6 +184,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
             if (idleWatch != null) {
                 idleWatch.stop();
             }
+            muteTimers.forEach(Scheduler.Timer::cancel);
             inFlight.drop();
             receiver.close();
             handler.closed();

@@ -361,6 +361,20 @@ class ServerConnectionTest {
     }
 
     @Test
+    void aDisconnectCancelsTheTimerOfAMute() {
+        handler = exchange -> {
+            exchange.connection().mute(Duration.ofHours(1));
+            exchange.completeWithoutResponse();
+        };
+        EmbeddedChannel channel = connect(ConnectionLimits.defaults());
+        channel.writeInbound(received(two(new byte[1], new byte[1])));
+        assertThat(channel.runScheduledPendingTasks()).isPositive();
+        // EmbeddedChannel.close() would cancel all timers itself.
+        channel.pipeline().fireChannelInactive();
+        assertThat(channel.runScheduledPendingTasks()).isEqualTo(-1);
+    }
+
+    @Test
     void drainCompletesRequestsInFlightAndThenCloses() {
         EmbeddedChannel channel = connect(ConnectionLimits.defaults());
         channel.writeInbound(received(TestSupport.frame(new byte[1])));

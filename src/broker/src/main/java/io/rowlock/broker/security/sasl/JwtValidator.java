@@ -55,8 +55,12 @@ final class JwtValidator {
             JsonWebSignature jws, @Nullable String keyId) {}
 
     CompletionStage<LoginStep> validate(String token, LoginPool pool) {
-        return pool.submit(() -> parse(token))
-                .thenCompose(parsed -> parsed.map(unverified -> verifyWithJwks(unverified, pool))
+        return pool.submitSteps(token.length(), threads -> validateOn(threads, token));
+    }
+
+    private CompletionStage<LoginStep> validateOn(Executor threads, String token) {
+        return CompletableFuture.supplyAsync(() -> parse(token), threads)
+                .thenCompose(parsed -> parsed.map(unverified -> verifyWithJwks(unverified, threads))
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 Failure.of(null, "the token is not a JWT with an RSA, EC or EdDSA signature"))));
     }
@@ -73,8 +77,8 @@ final class JwtValidator {
         }
     }
 
-    private CompletionStage<LoginStep> verifyWithJwks(Unverified token, LoginPool pool) {
-        return jwks.keysFor(token.keyId()).thenCompose(keys -> pool.submit(() -> verify(token.jws(), keys)));
+    private CompletionStage<LoginStep> verifyWithJwks(Unverified token, Executor threads) {
+        return jwks.keysFor(token.keyId()).thenApplyAsync(keys -> verify(token.jws(), keys), threads);
     }
 
     private LoginStep verify(JsonWebSignature jws, List<JsonWebKey> keys) {

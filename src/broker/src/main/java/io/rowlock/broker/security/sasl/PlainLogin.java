@@ -24,7 +24,7 @@ record PlainLogin(Supplier<MetadataImage> image, LoginPool pool) implements Logi
         if (!parts[0].isEmpty() && !parts[0].equals(user)) {
             return completedFuture(Failure.of(user, "the authorization id differs from the username"));
         }
-        return pool.submit(() -> verify(user, parts[2].getBytes(UTF_8)));
+        return pool.submit(token.length, () -> verify(user, parts[2].getBytes(UTF_8)));
     }
 
     private LoginStep verify(String user, byte[] password) {

@@ -13,10 +13,10 @@ class LoginPoolTest {
         Queue<Runnable> queued = new ArrayDeque<>();
         LoginPool pool = new LoginPool(queued::add);
         for (int i = 0; i < LoginPool.MAX_WAITING; i++) {
-            assertThat(pool.submit(() -> "checked")).isNotDone();
+            assertThat(pool.submit(100, () -> "checked")).isNotDone();
         }
-        assertThat(pool.submit(() -> "checked")).isCompletedExceptionally();
+        assertThat(pool.submit(100, () -> "checked")).isCompletedExceptionally();
         queued.remove().run();
-        assertThat(pool.submit(() -> "checked")).isNotDone();
+        assertThat(pool.submit(100, () -> "checked")).isNotDone();
     }
 }
