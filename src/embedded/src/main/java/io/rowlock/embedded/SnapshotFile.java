@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** A small file that is replaced atomically on every change. */
+/** A small file that is replaced atomically on every change. Only its owner can read it, because it may hold credentials. */
 final class SnapshotFile {
 
     private static final int FORMAT = 1;
@@ -41,7 +41,7 @@ final class SnapshotFile {
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeInt(FORMAT);
         content.write(out);
-        disk.replace(path, bytes.toByteArray());
+        disk.replacePrivate(path, bytes.toByteArray());
     }
 
     /** @param nothing the result if the file is missing or empty */

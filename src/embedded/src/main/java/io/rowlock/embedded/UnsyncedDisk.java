@@ -38,12 +38,27 @@ final class UnsyncedDisk implements Disk {
 
     @Override
     public void replace(Path file, byte[] content) throws IOException {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        Path temporary = temporaryFor(file);
         try (DiskFile out = disk.openOrCreate(temporary)) {
             out.truncate(0);
             out.write(0, ByteBuffer.wrap(content));
         }
         disk.move(temporary, file);
+    }
+
+    @Override
+    public void replacePrivate(Path file, byte[] content) throws IOException {
+        createPrivate(temporaryFor(file));
+        replace(file, content);
+    }
+
+    @Override
+    public void createPrivate(Path file) throws IOException {
+        disk.createPrivate(file);
+    }
+
+    private static Path temporaryFor(Path file) {
+        return file.resolveSibling(file.getFileName() + ".tmp");
     }
 
     @Override

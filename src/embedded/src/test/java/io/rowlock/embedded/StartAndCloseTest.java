@@ -3,16 +3,20 @@ package io.rowlock.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.log.directory.ForeignDirectories;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests successful and failed starts. The tests with Kafka's clients are in {@code src/harness/contract}. */
@@ -57,6 +61,18 @@ class StartAndCloseTest {
         broker.close();
         assertThat(Thread.interrupted()).isTrue();
         assertThat(temporaryDirectories()).isEmpty();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyTheOwnerCanReadTheStoredCredentials() throws IOException {
+        EmbeddedBroker.builder()
+                .dataDirectory(temporary)
+                .user("alice", "secret")
+                .start()
+                .close();
+        assertThat(Files.getPosixFilePermissions(temporary.resolve(ForeignDirectories.EMBEDDED_FILE)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     private List<Path> temporaryDirectories() throws IOException {

@@ -35,6 +35,11 @@ public interface Disk {
         replace(file, content);
     }
 
+    /** Creates a file for secrets. Where files have POSIX permissions, it replaces an existing one, and only the owner can read it. */
+    default void createPrivate(Path file) throws IOException {
+        openOrCreate(file).close();
+    }
+
     boolean exists(Path path) throws IOException;
 
     /** The wall-clock time of the last write to a file, in milliseconds. A rename does not change it. */

@@ -108,6 +108,11 @@ public final class PermissionRepairingDisk implements Disk {
     }
 
     @Override
+    public void createPrivate(Path file) throws IOException {
+        run(file, () -> disk.createPrivate(file));
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         return call(path, () -> disk.exists(path));
     }

@@ -74,13 +74,18 @@ public final class RealDisk implements Disk {
 
     @Override
     public void replacePrivate(Path file, byte[] content) throws IOException {
-        if (isPosix(file)) {
-            Path temporary = temporaryFor(file);
-            Files.deleteIfExists(temporary);
-            Files.createFile(
-                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
+        createPrivate(temporaryFor(file));
         replace(file, content);
+    }
+
+    @Override
+    public void createPrivate(Path file) throws IOException {
+        if (isPosix(file)) {
+            Files.deleteIfExists(file);
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } else {
+            Disk.super.createPrivate(file);
+        }
     }
 
     private static Path temporaryFor(Path file) {
