@@ -92,6 +92,15 @@ security:
   # A secret with the keys tls.crt and tls.key, from cert-manager or from you. Nodes reload it when it changes.
   tlsSecret: rowlock-tls
 
+# TLS between the nodes, which always authenticate each other.
+peerTls:
+  # disabled: plaintext
+  # prepared: nodes listen in plaintext, and can connect to nodes that use TLS
+  # enabled:  TLS. On a running cluster, roll out "prepared" first, and also on the way back
+  mode: disabled
+  # A secret with the keys tls.crt, tls.key and ca.crt. The authority must sign nothing else, because host names are not verified.
+  secret: rowlock-peer-tls
+
 # A load balancer for each node, for clients outside Kubernetes. It has the same security as the clients' listener inside.
 external:
   enabled: false

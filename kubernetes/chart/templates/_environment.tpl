@@ -38,6 +38,9 @@
 {{- if .Values.security.enabled }}
 {{ include "rowlock.securityEnvironment" . }}
 {{- end }}
+{{- if ne .Values.peerTls.mode "disabled" }}
+{{ include "rowlock.peerTlsEnvironment" . }}
+{{- end }}
 {{- if .Values.external.enabled }}
 {{ include "rowlock.externalEnvironment" . }}
 {{- end }}
@@ -83,6 +86,22 @@
       name: {{ $.Values.security.adminSecret }}
       key: {{ $key }}
 {{- end }}
+{{- end }}
+
+{{/* Nodes connect to the IP addresses of pods, which no certificate can name in advance. */}}
+{{- define "rowlock.peerTlsEnvironment" -}}
+- name: ROWLOCK_LISTENERS_PEER_PROTOCOL
+  value: {{ eq .Values.peerTls.mode "enabled" | ternary "SSL" "PLAINTEXT" }}
+- name: ROWLOCK_LISTENERS_PEER_TLS_CONFIGURATION_NAME
+  value: peer
+- name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_CERT
+  value: /peer-tls/tls.crt
+- name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_KEY
+  value: /peer-tls/tls.key
+- name: QUARKUS_TLS_PEER_TRUST_STORE_PEM_CERTS
+  value: /peer-tls/ca.crt
+- name: QUARKUS_TLS_PEER_HOSTNAME_VERIFICATION_ALGORITHM
+  value: NONE
 {{- end }}
 
 {{/* The node expands the references here, because a Kustomize patch puts these variables before all others. */}}

@@ -138,6 +138,11 @@ spec:
               mountPath: /tls
               readOnly: true
             {{- end }}
+            {{- if ne .Values.peerTls.mode "disabled" }}
+            - name: peer-tls
+              mountPath: /peer-tls
+              readOnly: true
+            {{- end }}
             {{- with .Values.volumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -149,6 +154,11 @@ spec:
         - name: tls
           secret:
             secretName: {{ .Values.security.tlsSecret }}
+        {{- end }}
+        {{- if ne .Values.peerTls.mode "disabled" }}
+        - name: peer-tls
+          secret:
+            secretName: {{ .Values.peerTls.secret }}
         {{- end }}
         {{- with .Values.volumes }}
         {{- toYaml . | nindent 8 }}

@@ -134,8 +134,26 @@ class ChartTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"prepared, PLAINTEXT", "enabled, SSL"})
+    void peerTlsMountsItsSecret(String mode, String protocol) throws IOException {
+        Manifests manifests = render("peerTls: {mode: " + mode + ", secret: nodes}");
+        assertThat(PodEnvironment.of(manifests, 0, "", SECRET))
+                .containsEntry("ROWLOCK_LISTENERS_PEER_PROTOCOL", protocol)
+                .containsEntry("ROWLOCK_LISTENERS_PEER_TLS_CONFIGURATION_NAME", "peer")
+                .containsEntry("QUARKUS_TLS_PEER_TRUST_STORE_PEM_CERTS", "/peer-tls/ca.crt");
+        V1PodSpec pod = manifests.nodes().getSpec().getTemplate().getSpec();
+        assertThat(pod.getContainers().get(0).getVolumeMounts())
+                .anyMatch(mount -> mount.getName().equals("peer-tls")
+                        && mount.getMountPath().equals("/peer-tls"));
+        assertThat(pod.getVolumes())
+                .anyMatch(volume -> volume.getName().equals("peer-tls")
+                        && volume.getSecret().getSecretName().equals("nodes"));
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             replicas: 4                                    | replicas
+            peerTls: {mode: true}                          | peerTls
             nodes: 0                                       | nodes
             postgresql: {mode: embedded}                   | Set nodes=1
             external: {enabled: true, podRanges: [a]}      | Set external.domain
