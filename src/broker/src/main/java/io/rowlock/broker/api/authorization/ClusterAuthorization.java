@@ -21,7 +21,10 @@ import io.rowlock.protocol.message.ElectLeadersRequest;
 import io.rowlock.protocol.message.ElectLeadersResponse;
 import io.rowlock.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
 import io.rowlock.protocol.message.ListPartitionReassignmentsRequest;
+import io.rowlock.protocol.message.ListPartitionReassignmentsRequest.ListPartitionReassignmentsTopics;
 import io.rowlock.protocol.message.ListPartitionReassignmentsResponse;
+import io.rowlock.protocol.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import io.rowlock.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import io.rowlock.protocol.message.UnregisterBrokerRequest;
 import io.rowlock.protocol.message.UnregisterBrokerResponse;
 import io.rowlock.protocol.message.UpdateFeaturesRequest;
@@ -122,6 +125,17 @@ public final class ClusterAuthorization {
                 DESCRIBE,
                 (request, error) -> new ListPartitionReassignmentsResponse()
                         .setErrorCode(error.code())
-                        .setErrorMessage(error.defaultMessage()));
+                        .setErrorMessage(error.defaultMessage())
+                        .setTopics(map(
+                                Objects.requireNonNullElse(request.topics(), List.of()),
+                                ClusterAuthorization::withoutReplicas)));
+    }
+
+    private static OngoingTopicReassignment withoutReplicas(ListPartitionReassignmentsTopics topic) {
+        return new OngoingTopicReassignment()
+                .setName(topic.name())
+                .setPartitions(map(
+                        topic.partitionIndexes(),
+                        index -> new OngoingPartitionReassignment().setPartitionIndex(index)));
     }
 }

@@ -42,6 +42,8 @@ public final class GroupAuthorization {
     private static final byte GROUP_KEY = 0;
     private static final byte TRANSACTION_KEY = 1;
 
+    private static final int NULLABLE_PROTOCOL_VERSION = 7;
+
     private GroupAuthorization() {}
 
     public static AuthorizationRule<FindCoordinatorRequest, FindCoordinatorResponse> findCoordinator() {
@@ -81,9 +83,14 @@ public final class GroupAuthorization {
     }
 
     public static AuthorizationRule<JoinGroupRequest, JoinGroupResponse> joinGroup() {
-        return whole(
-                (access, request) -> checkGroup(access, READ, request.groupId()),
-                (request, error) -> new JoinGroupResponse().setErrorCode(error.code()));
+        return (context, join, reply, handler) -> {
+            AuthorizationRule<JoinGroupRequest, JoinGroupResponse> rule = whole(
+                    (access, request) -> checkGroup(access, READ, request.groupId()),
+                    (request, error) -> new JoinGroupResponse()
+                            .setErrorCode(error.code())
+                            .setProtocolName(context.apiVersion() >= NULLABLE_PROTOCOL_VERSION ? null : ""));
+            rule.apply(context, join, reply, handler);
+        };
     }
 
     public static AuthorizationRule<SyncGroupRequest, SyncGroupResponse> syncGroup() {

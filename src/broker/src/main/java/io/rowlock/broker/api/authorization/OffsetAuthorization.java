@@ -93,7 +93,9 @@ public final class OffsetAuthorization {
                                 partition -> new OffsetDeleteResponsePartition()
                                         .setPartitionIndex(partition.partitionIndex())
                                         .setErrorCode(error.code()))));
-        return both(group, topics);
+        AuthorizationRule<OffsetDeleteRequest, OffsetDeleteResponse> noTopicsAfterGroupError = redacting(
+                (access, response) -> response.setTopics(response.errorCode() == 0 ? response.topics() : List.of()));
+        return both(group, both(noTopicsAfterGroupError, topics));
     }
 
     /** Checks topics in the response. A topic that the client may not describe fails if it was requested, and is omitted otherwise. */

@@ -85,18 +85,19 @@ public final class TopicAuthorization {
                 DeleteTopicsResponse::responses,
                 DeleteTopicsResponse::setResponses,
                 (access, name) -> checkDeletion(access, image.get(), name),
-                (name, error) -> new DeletableTopicResult().setName(name).setErrorCode(error.code()));
+                (name, error) -> failedDeletion(error).setName(name));
         AuthorizationRule<DeleteTopicsRequest, DeleteTopicsResponse> sinceVersion6 = perItem(
                 DeleteTopicsRequest::topics,
                 DeleteTopicsRequest::setTopics,
                 DeleteTopicsResponse::responses,
                 DeleteTopicsResponse::setResponses,
                 (access, topic) -> checkDeletion(access, image.get(), topic),
-                (topic, error) -> new DeletableTopicResult()
-                        .setName(topic.name())
-                        .setTopicId(topic.topicId())
-                        .setErrorCode(error.code()));
+                (topic, error) -> failedDeletion(error).setName(topic.name()).setTopicId(topic.topicId()));
         return both(beforeVersion6, sinceVersion6);
+    }
+
+    private static DeletableTopicResult failedDeletion(ErrorCode error) {
+        return new DeletableTopicResult().setErrorCode(error.code()).setErrorMessage(error.defaultMessage());
     }
 
     private static ErrorCode checkDeletion(Access access, MetadataImage image, DeleteTopicState topic) {

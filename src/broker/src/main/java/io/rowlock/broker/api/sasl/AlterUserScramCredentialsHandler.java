@@ -68,7 +68,7 @@ record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates upd
     }
 
     static AlterUserScramCredentialsResponse denied(AlterUserScramCredentialsRequest request, ErrorCode error) {
-        return error(request, error, null);
+        return error(request, error, error.defaultMessage());
     }
 
     private static AlterUserScramCredentialsResponse error(

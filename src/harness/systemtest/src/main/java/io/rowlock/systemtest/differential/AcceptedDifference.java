@@ -57,9 +57,9 @@ public enum AcceptedDifference {
             "they say how to fix the error; clients act on the error code",
             d -> d.path().endsWith("error_message") && isText(d.kafka()) && isText(d.rowlock())),
     MORE_WORDS(
-            "Produce and DeleteGroups add an error message where Kafka returns only the error code",
+            "Produce, DeleteGroups and DescribeClientQuotas add an error message where Kafka returns only the error code",
             "the message names the cause",
-            d -> d.api().matches("Produce|DeleteGroups")
+            d -> d.api().matches("Produce|DeleteGroups|DescribeClientQuotas")
                     && d.path().endsWith("error_message")
                     && d.kafka().equals("null")
                     && isText(d.rowlock())),
@@ -109,6 +109,20 @@ public enum AcceptedDifference {
                     && d.path().equals("results[].error_code")
                     && d.kafka().equals("INVALID_REQUEST")
                     && !d.rowlock().equals("INVALID_REQUEST")),
+    EMPTY_MESSAGE(
+            "The APIs for ACLs, quotas and SCRAM credentials return a null error message on success",
+            "Kafka returns an empty one; clients read it only after an error",
+            d -> d.api().matches(".*(Acls|ClientQuotas|UserScramCredentials)")
+                    && d.path().endsWith("error_message")
+                    && d.kafka().isEmpty()
+                    && d.rowlock().equals("null")),
+    AUTHORIZATION_FIRST(
+            "SyncGroup, AlterConfigs and IncrementalAlterConfigs return the authorization error for a request that is also invalid",
+            "every request is authorized before it is validated; nothing changes either way",
+            d -> d.api().matches("SyncGroup|(Incremental)?AlterConfigs")
+                    && d.path().endsWith("error_code")
+                    && d.kafka().matches("INVALID_REQUEST|INCONSISTENT_GROUP_PROTOCOL")
+                    && d.rowlock().endsWith("_AUTHORIZATION_FAILED")),
     KAFKA_FAILS(
             "Rowlock returns a result or a specific error where Apache Kafka fails with `UNKNOWN_SERVER_ERROR`",
             "clients do not rely on exceptions inside Kafka",
@@ -141,6 +155,11 @@ public enum AcceptedDifference {
         return Arrays.stream(values())
                 .filter(accepted -> accepted.condition.test(difference))
                 .findFirst();
+    }
+
+    /** Whether this difference occurs only where ACLs are enforced. */
+    public boolean needsAuthorization() {
+        return this == AUTHORIZATION_FIRST;
     }
 
     /** Whether this difference also covers all other differences between the two responses. */

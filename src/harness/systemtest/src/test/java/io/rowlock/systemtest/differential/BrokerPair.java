@@ -1,12 +1,21 @@
 package io.rowlock.systemtest.differential;
 
+import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Apache Kafka and Rowlock side by side, with the same settings and nothing in them. */
@@ -22,22 +31,76 @@ final class BrokerPair implements AutoCloseable {
     private final Peer kafka;
     private final Peer rowlock;
 
-    private BrokerPair(ServerProcess kafka, ServerProcess rowlock) {
+    private BrokerPair(ServerProcess kafka, Peer kafkaPeer, ServerProcess rowlock, Peer rowlockPeer) {
         this.servers = List.of(kafka, rowlock);
-        this.kafka = new Peer(kafka.clientPort());
-        this.rowlock = new Peer(rowlock.clientPort());
+        this.kafka = kafkaPeer;
+        this.rowlock = rowlockPeer;
     }
 
     static BrokerPair start() {
-        Map<String, String> kafkaSettings = new LinkedHashMap<>(SETTINGS);
-        kafkaSettings.put("offsets.topic.num.partitions", "1");
-        kafkaSettings.put("transaction.state.log.num.partitions", "1");
-        Map<String, String> rowlockSettings = new LinkedHashMap<>();
-        SETTINGS.forEach((name, value) -> rowlockSettings.put("rowlock.broker." + name, value));
-        rowlockSettings.put("rowlock.log.durability", "async");
-        ServerProcess kafka = TestServers.kafka("differential-kafka", kafkaSettings);
-        ServerProcess rowlock = TestServers.node("differential-rowlock", rowlockSettings);
-        BrokerPair pair = new BrokerPair(kafka, rowlock);
+        ServerProcess kafka = kafkaProcess(Map.of());
+        ServerProcess rowlock = rowlockProcess(Map.of());
+        return start(kafka, new Peer(kafka.clientPort(), null), rowlock, new Peer(rowlock.clientPort(), null));
+    }
+
+    /** Both enforce ACLs. {@link Peer#USERS} log in with SASL, and all other actors are anonymous super users. */
+    static BrokerPair startSecured() {
+        int kafkaPort = FreePorts.take();
+        int rowlockPort = FreePorts.take();
+        String passwords = Peer.USERS.stream()
+                .map(user -> " user_" + user + "=" + Peer.PASSWORD)
+                .collect(Collectors.joining());
+        KafkaProcess kafka = kafkaProcess(Map.of(
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users", "User:ANONYMOUS",
+                "listener.security.protocol.map",
+                        "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms", "PLAIN",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required" + passwords + ";"));
+        kafka.addListener("SASL_PLAINTEXT://127.0.0.1:" + kafkaPort);
+        ServerProcess rowlock = rowlockProcess(Map.of(
+                "rowlock.broker.super.users", "User:ANONYMOUS",
+                "rowlock.listeners.secure.port", Integer.toString(rowlockPort),
+                "rowlock.listeners.secure.protocol", "SASL_PLAINTEXT",
+                "rowlock.listeners.secure.sasl-mechanisms", "PLAIN"));
+        BrokerPair pair = start(
+                kafka, new Peer(kafka.clientPort(), kafkaPort), rowlock, new Peer(rowlock.clientPort(), rowlockPort));
+        try {
+            pair.servers.forEach(BrokerPair::createUsers);
+            return pair;
+        } catch (RuntimeException e) {
+            pair.close();
+            throw e;
+        }
+    }
+
+    private static void createUsers(ServerProcess server) {
+        ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        List<UserScramCredentialAlteration> users = new ArrayList<>();
+        Peer.USERS.forEach(user -> users.add(new UserScramCredentialUpsertion(user, scram, Peer.PASSWORD)));
+        try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", server.bootstrap()))) {
+            Wait.result(admin.alterUserScramCredentials(users).all().toCompletionStage());
+        }
+    }
+
+    private static KafkaProcess kafkaProcess(Map<String, String> more) {
+        Map<String, String> settings = new LinkedHashMap<>(SETTINGS);
+        settings.put("offsets.topic.num.partitions", "1");
+        settings.put("transaction.state.log.num.partitions", "1");
+        settings.putAll(more);
+        return TestServers.kafka("differential-kafka", settings);
+    }
+
+    private static ServerProcess rowlockProcess(Map<String, String> more) {
+        Map<String, String> settings = new LinkedHashMap<>(more);
+        SETTINGS.forEach((name, value) -> settings.put("rowlock.broker." + name, value));
+        settings.put("rowlock.log.durability", "async");
+        return TestServers.node("differential-rowlock", settings);
+    }
+
+    private static BrokerPair start(ServerProcess kafka, Peer kafkaPeer, ServerProcess rowlock, Peer rowlockPeer) {
+        BrokerPair pair = new BrokerPair(kafka, kafkaPeer, rowlock, rowlockPeer);
         try {
             kafka.launch();
             rowlock.start();

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -37,7 +38,12 @@ final class Comparison {
             "api_key",
             "broker_id",
             "node_id",
+            "user",
             "log_dir");
+
+    /** Only these fields together identify an ACL or its resource. */
+    private static final List<String> ACL_KEY = List.of(
+            "resource_type", "resource_name", "pattern_type", "principal", "host", "operation", "permission_type");
 
     /** Kafka guarantees the order of these lists. */
     private static final Set<String> ORDERED =
@@ -153,6 +159,13 @@ final class Comparison {
 
     private static String key(Object element, Bindings bindings) {
         if (element instanceof Map<?, ?> map) {
+            if (map.containsKey("principal") || map.containsKey("pattern_type")) {
+                return ACL_KEY.stream()
+                        .filter(map::containsKey)
+                        .map(name -> bindings.canonical(name, Objects.requireNonNull(map.get(name))))
+                        .toList()
+                        .toString();
+            }
             for (String name : KEYS) {
                 Object value = map.get(name);
                 if (value != null && !value.equals("null") && !OWN.contains(name)) {

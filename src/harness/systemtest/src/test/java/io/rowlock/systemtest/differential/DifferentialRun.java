@@ -2,19 +2,26 @@ package io.rowlock.systemtest.differential;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Sends sequences to both brokers and compares the responses. Used by one thread. */
 final class DifferentialRun {
+    /** The authorization errors of topics, groups and the cluster. */
+    private static final Pattern DENIAL = Pattern.compile("error_code=(29|30|31)\\b");
 
     private final Peer kafka;
     private final Peer rowlock;
     private final Settling settling;
     private final Map<AcceptedDifference, Integer> accepted = new EnumMap<>(AcceptedDifference.class);
     private final Map<String, Integer> compared = new TreeMap<>();
+    private final Set<ApiKeys> denied = EnumSet.noneOf(ApiKeys.class);
     private final Map<String, Request> parked = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
     private final String name;
@@ -87,6 +94,11 @@ final class DifferentialRun {
         return compared;
     }
 
+    /** The APIs in which Kafka has denied a request. */
+    Set<ApiKeys> denied() {
+        return denied;
+    }
+
     private void step(Request request) {
         collect(request.actor());
         kafka.send(request);
@@ -115,7 +127,11 @@ final class DifferentialRun {
 
     private void compare(Request request) {
         compared.merge(request.api().name + " v" + request.version(), 1, Integer::sum);
-        List<Difference> first = differences(request, kafka.receive(request), rowlock.receive(request));
+        Map<String, Object> expected = kafka.receive(request);
+        if (DENIAL.matcher(expected.toString()).find()) {
+            denied.add(request.api());
+        }
+        List<Difference> first = differences(request, expected, rowlock.receive(request));
         // A read may not show the latest change yet.
         boolean repeat = request.isReadOnly()
                 && !request.changesMetadata()

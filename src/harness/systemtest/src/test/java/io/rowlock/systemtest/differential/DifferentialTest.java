@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.rowlock.systemtest.differential.DifferentialRun.Finding;
 import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.Tier;
-import java.util.EnumSet;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,7 @@ class DifferentialTest {
                     .isEmpty();
             assertThat(run.accepted().keySet())
                     .as("accepted differences that still occur")
-                    .containsAll(EnumSet.allOf(AcceptedDifference.class));
+                    .containsAll(expectedDifferences(false));
             assertThat(findings(run, EdgeCases.sequence())).as("edge cases").isEmpty();
             check(run, FIRST, Generator.everyVersion(FIRST, versions));
             for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
@@ -51,6 +52,32 @@ class DifferentialTest {
                     .as("APIs and versions of which an answer was compared")
                     .containsAll(compared(versions));
         }
+    }
+
+    @Test
+    @LongTier
+    void bothAuthorizeAlike() {
+        try (BrokerPair pair = BrokerPair.startSecured()) {
+            DifferentialRun run = new DifferentialRun("run", pair.kafka(), pair.rowlock());
+            ServedVersions versions = ServedVersions.of(pair.kafka(), pair.rowlock());
+            assertThat(findings(run, KnownDifferences.denied())).isEmpty();
+            assertThat(run.accepted().keySet()).containsAll(expectedDifferences(true));
+            check(run, FIRST, AclGenerator.everyVersionWithoutRights(FIRST, versions));
+            for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+                check(run, seed, AclGenerator.sequence(seed, STEPS, versions));
+            }
+            System.out.println("compared with ACLs " + run.compared());
+            assertThat(run.compared().keySet()).containsAll(compared(versions));
+            assertThat(run.denied())
+                    .contains(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.JOIN_GROUP)
+                    .containsAll(AclGenerator.APIS);
+        }
+    }
+
+    private static List<AcceptedDifference> expectedDifferences(boolean needAuthorization) {
+        return Arrays.stream(AcceptedDifference.values())
+                .filter(each -> each.needsAuthorization() == needAuthorization)
+                .toList();
     }
 
     private static void check(DifferentialRun run, long seed, List<Request> sequence) {

@@ -10,6 +10,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Generates the sequence of requests for a seed. */
 final class Generator {
+    /** Every sequence starts by creating 3 topics and 2 producers. */
+    static final int SETUP_REQUESTS = 5;
+
     /** In single requests; {@link GroupFlow} sends those that wait for one another. */
     private static final Set<ApiKeys> COMPARED = EnumSet.of(
             ApiKeys.PRODUCE,

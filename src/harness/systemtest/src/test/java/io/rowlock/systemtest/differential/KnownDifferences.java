@@ -52,10 +52,16 @@ final class KnownDifferences {
                 describe(
                         Map.of("resource_type", 2, "resource_name", TOPIC),
                         Map.of("resource_type", 99, "resource_name", "of an unknown type")),
+                request(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 1, Map.of()),
                 commit(),
                 // The last one: from here on the logs differ.
                 request(ApiKeys.INIT_PRODUCER_ID, "p1", 4, Map.of("producer_id", -1, "producer_epoch", -1)),
                 produce("t0", 1, batch(new Ref(Ref.Kind.PRODUCER_ID, "p1"), 5, Damage.NONE)));
+    }
+
+    /** Triggers the differences that need authorization, as a user without rights. */
+    static List<Request> denied() {
+        return List.of(request(ApiKeys.SYNC_GROUP, 5, Map.of("group_id", Ref.group("g0"))));
     }
 
     static Request request(ApiKeys api, int version, Map<String, Object> body) {

@@ -1,5 +1,7 @@
 package io.rowlock.systemtest.differential;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,8 +11,11 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +24,26 @@ import org.jspecify.annotations.Nullable;
  * by one thread.
  */
 final class Peer implements AutoCloseable {
+    /** The actors that log in under their own name on a secured broker. */
+    static final List<String> USERS = List.of("a", "b");
+
+    static final String PASSWORD = "secret";
+
     private static final int PATIENCE_MS = 15_000;
     private static final Map<String, Object> CLOSED = Map.of("connection", "closed");
     private static final Map<String, Object> SILENT = Map.of("connection", "silent");
     private static final Map<String, Object> UNANSWERED = Map.of("connection", "open, no answer");
 
     private final int port;
+    private final @Nullable Integer saslPort;
     private final Map<String, Line> lines = new HashMap<>();
     private Bindings bindings = new Bindings("");
     private int correlationId;
 
-    Peer(int port) {
+    /** @param saslPort where {@link #USERS} log in, or null if all actors use {@code port} */
+    Peer(int port, @Nullable Integer saslPort) {
         this.port = port;
+        this.saslPort = saslPort;
     }
 
     /** Discards the values learned in the last run. */
@@ -46,12 +59,33 @@ final class Peer implements AutoCloseable {
 
     /** Writes a request without waiting for its response, which {@link #receive} gives. */
     void send(Request request) {
-        Line line = lines.computeIfAbsent(request.actor(), actor -> new Line(port));
+        Line line = lines.computeIfAbsent(request.actor(), this::connect);
         line.send(MessageCodec.request(request, correlationId++, bindings::resolve));
         if (expectsNothing(request)) {
             Request probe = new Request(ApiKeys.API_VERSIONS, (short) 0, request.actor(), "", false, Map.of());
             line.send(MessageCodec.request(probe, correlationId++, bindings::resolve));
         }
+    }
+
+    private Line connect(String actor) {
+        if (saslPort == null || !USERS.contains(actor)) {
+            return new Line(port);
+        }
+        Line line = new Line(saslPort);
+        byte[] token = ("\0" + actor + "\0" + PASSWORD).getBytes(StandardCharsets.UTF_8);
+        for (Request step : List.of(
+                new Request(ApiKeys.SASL_HANDSHAKE, (short) 1, actor, "", false, Map.of("mechanism", "PLAIN")),
+                new Request(ApiKeys.SASL_AUTHENTICATE, (short) 2, actor, "", false, Map.of("auth_bytes", token)))) {
+            line.send(MessageCodec.request(step, correlationId++, bindings::resolve));
+            try {
+                ByteBuffer frame = Objects.requireNonNull(line.receive(), "the connection closed during the login");
+                assertThat(MessageCodec.response(step.api(), step.version(), frame))
+                        .containsEntry("error_code", (short) 0);
+            } catch (SocketTimeoutException e) {
+                throw new UncheckedIOException("cannot log in as " + actor, e);
+            }
+        }
+        return line;
     }
 
     /** Whether there is something to {@link #receive} at once. */

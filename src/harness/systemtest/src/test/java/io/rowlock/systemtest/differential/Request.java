@@ -24,6 +24,7 @@ record Request(ApiKeys api, short version, String actor, String label, boolean w
             case METADATA,
                     DESCRIBE_TOPIC_PARTITIONS,
                     DESCRIBE_CLUSTER,
+                    DESCRIBE_ACLS,
                     DESCRIBE_CONFIGS,
                     LIST_CONFIG_RESOURCES,
                     LIST_OFFSETS,
@@ -45,6 +46,8 @@ record Request(ApiKeys api, short version, String actor, String label, boolean w
         return switch (api) {
             case CREATE_TOPICS,
                     DELETE_TOPICS,
+                    CREATE_ACLS,
+                    DELETE_ACLS,
                     CREATE_PARTITIONS,
                     ALTER_CONFIGS,
                     INCREMENTAL_ALTER_CONFIGS,

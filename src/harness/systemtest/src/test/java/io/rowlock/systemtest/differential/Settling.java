@@ -57,6 +57,12 @@ final class Settling {
 
     /** Waits until both brokers describe all topics alike. If they never do, a comparison shows it. */
     void await(Request change) {
+        if (change.api() == ApiKeys.CREATE_ACLS || change.api() == ApiKeys.DELETE_ACLS) {
+            settled(() -> agree(AclGenerator.describeAll()), agreed -> agreed);
+            // Kafka's controller has its own authorizer, with no signal of when it applies a change.
+            LockSupport.parkNanos(UNSEEN.toNanos());
+            return;
+        }
         settled(() -> agree(metadata()) && agree(offsets()) && agree(configs()), agreed -> agreed);
         if (change.api() == ApiKeys.ALTER_CONFIGS || change.api() == ApiKeys.INCREMENTAL_ALTER_CONFIGS) {
             // Kafka reports settings shortly before its logs apply them, with no signal of when they do.
@@ -121,8 +127,9 @@ final class Settling {
         return peer.exchange(describe).toString().contains("group_state=PreparingRebalance");
     }
 
-    /** Removes all topics from both brokers. */
+    /** Removes all ACLs and topics from both brokers. */
     void clear() {
+        Stream.of(kafka, rowlock).forEach(peer -> peer.exchange(AclGenerator.deleteAll()));
         Stream.of(kafka, rowlock)
                 .forEach(peer -> Wait.until("all topics are deleted", () -> delete(peer, topics(peer))));
     }
