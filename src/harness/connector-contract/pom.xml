@@ -36,6 +36,17 @@
     </dependency>
     <!-- What runs both: a CDI container with its configuration, and what applications have beside it. -->
     <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-tls-registry-spi</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
       <version>${weld.version}</version>

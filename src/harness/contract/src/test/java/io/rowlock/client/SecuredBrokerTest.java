@@ -121,6 +121,11 @@ class SecuredBrokerTest {
                     TlsConfig.defaults().withTrustStore(trustStore, PASSWORD).withHostNameVerification(false);
             for (TlsConfig tls : List.of(
                     anyName.withKeyStore(keyStore, PASSWORD, null),
+                    anyName.withTrustStore(
+                                    TestCertificate.writeJks(authority.trustStore(), home.resolve("trust.jks")),
+                                    PASSWORD)
+                            .withKeyStore(
+                                    TestCertificate.writeJks(bob.keyStore(), home.resolve("key.jks")), PASSWORD, null),
                     anyName.withKeyPem(bob.certificatePem(), bob.keyPem(), null))) {
                 assertThat(own.create(address, ClientSecurity.ssl(tls))
                                 .admin()

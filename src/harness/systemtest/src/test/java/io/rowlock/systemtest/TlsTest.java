@@ -36,7 +36,7 @@ class TlsTest {
     TlsTest() throws Exception {}
 
     @Test
-    void servesPemAndPkcs12AndRenewsWithoutARestart() throws Exception {
+    void servesPemPkcs12AndJksAndRenewsWithoutARestart() throws Exception {
         RequiredTool.isThere(RequiredTool.isOnPath("kcat"), "kcat", "Debian: apt-get install kcat");
         TestCertificate first = authority.issue("CN=first", "RSA", Duration.ofDays(1), "localhost", "127.0.0.1");
         PemFiles pem = PemFiles.write(files.resolve("pem"), authority, first);
@@ -54,6 +54,13 @@ class TlsTest {
         settings.put("quarkus.tls.mutual.key-store.p12.password", TestCertificate.PASSWORD);
         settings.put("quarkus.tls.mutual.trust-store.p12.path", trustStore.toString());
         settings.put("quarkus.tls.mutual.trust-store.p12.password", TestCertificate.PASSWORD);
+        int jksPort = FreePorts.take();
+        Path jks = TestCertificate.writeJks(first.keyStore(), files.resolve("keys.jks"));
+        settings.put("rowlock.listeners.jks.port", "" + jksPort);
+        settings.put("rowlock.listeners.jks.protocol", "SSL");
+        settings.put("rowlock.listeners.jks.tls-configuration-name", "legacy");
+        settings.put("quarkus.tls.legacy.key-store.jks.path", jks.toString());
+        settings.put("quarkus.tls.legacy.key-store.jks.password", TestCertificate.PASSWORD);
         settings.put("rowlock.broker.ssl.principal.mapping.rules", "RULE:^CN=(.*?),O=Example$/$1/L");
         settings.put("rowlock.broker.super.users", "User:alice");
 
@@ -81,7 +88,11 @@ class TlsTest {
             Files.writeString(pem.key(), second.keyPem());
             awaitLine(node, "the private key does not belong to the certificate CN=first");
             assertThat(served(pemPort)).isEqualTo(first.certificate());
+            assertThat(served(jksPort)).isEqualTo(first.certificate());
 
+            TestCertificate.writeJks(second.keyStore(), jks);
+            awaitLine(node, "Listener jks uses the certificate CN=second");
+            assertThat(served(jksPort)).isEqualTo(second.certificate());
             Files.writeString(pem.certificate(), second.certificatePem());
             TestCertificate.write(second.keyStore(), keyStore);
             awaitLine(node, "Listener secure uses the certificate CN=second");

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -119,6 +120,17 @@ public record TestCertificate(PrivateKey key, X509Certificate certificate) {
             store.store(out, PASSWORD.toCharArray());
         }
         return file;
+    }
+
+    /** Like {@link #write}, in the JKS format. */
+    public static Path writeJks(KeyStore store, Path file) throws GeneralSecurityException, IOException {
+        KeyStore jks = KeyStore.getInstance("JKS");
+        jks.load(null, null);
+        for (String alias : Collections.list(store.aliases())) {
+            var protection = store.isKeyEntry(alias) ? new KeyStore.PasswordProtection(PASSWORD.toCharArray()) : null;
+            jks.setEntry(alias, store.getEntry(alias, protection), protection);
+        }
+        return write(jks, file);
     }
 
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
