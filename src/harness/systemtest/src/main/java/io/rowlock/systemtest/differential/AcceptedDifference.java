@@ -117,9 +117,9 @@ public enum AcceptedDifference {
                     && d.kafka().isEmpty()
                     && d.rowlock().equals("null")),
     AUTHORIZATION_FIRST(
-            "SyncGroup, AlterConfigs and IncrementalAlterConfigs return the authorization error for a request that is also invalid",
+            "SyncGroup, FindCoordinator and both AlterConfigs APIs return the authorization error if a request is also invalid",
             "every request is authorized before it is validated; nothing changes either way",
-            d -> d.api().matches("SyncGroup|(Incremental)?AlterConfigs")
+            d -> d.api().matches("SyncGroup|FindCoordinator|(Incremental)?AlterConfigs")
                     && d.path().endsWith("error_code")
                     && d.kafka().matches("INVALID_REQUEST|INCONSISTENT_GROUP_PROTOCOL")
                     && d.rowlock().endsWith("_AUTHORIZATION_FAILED")),
