@@ -20,6 +20,16 @@
     <dependencies>
       <dependency>
         <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-devservice</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
         <artifactId>rowlock-client</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -40,6 +50,16 @@
       </dependency>
 
       <!-- Dependencies of the libraries above. -->
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-deployment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-devservice-deployment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-broker</artifactId>
