@@ -34,8 +34,11 @@ class PublishTest {
     void deploysTheBomAndItsLibrariesAndNothingElse() throws IOException {
         List<Path> expected = new ArrayList<>(List.of(repository.file(BOM, ".pom")));
         for (String library : LIBRARIES) {
-            for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {
+            for (String suffix : List.of(".pom", ".jar", "-sources.jar")) {
                 expected.add(repository.file(library, suffix));
+            }
+            if (entries(library, ".jar").stream().anyMatch(name -> name.endsWith(".class"))) {
+                expected.add(repository.file(library, "-javadoc.jar"));
             }
         }
         assertThat(repository.files()).containsExactlyInAnyOrderElementsOf(expected);
