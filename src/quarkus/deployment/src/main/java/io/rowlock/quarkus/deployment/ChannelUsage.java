@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param reply the type of the replies to a request, or null
  */
 record ChannelUsage(
-        ClassInfo declaringClass, Type type, @Nullable Type reply) {
+        ClassInfo declaringClass, Type type, @Nullable Type reply, boolean isTransactional) {
 
     private static final String SMALLRYE = "io.smallrye.reactive.messaging.";
     private static final Set<String> LOOKUPS = Set.of(
@@ -37,7 +37,10 @@ record ChannelUsage(
             MethodInfo method = annotation.target().asMethod();
             if (!method.isSynthetic()) {
                 usages.add(new ChannelUsage(
-                        method.declaringClass(), channel.isIncoming() ? consumed(method) : produced(method), null));
+                        method.declaringClass(),
+                        channel.isIncoming() ? consumed(method) : produced(method),
+                        null,
+                        false));
             }
         }
         for (AnnotationInstance annotation : annotations(index, Channel.class, channel)) {
@@ -92,12 +95,13 @@ record ChannelUsage(
         }
         String name = type.name().toString();
         boolean isRequest = name.endsWith("RequestReply");
-        boolean isEmitter = isRequest || name.endsWith("Emitter") || name.endsWith("Transactions");
+        boolean isTransactional = name.endsWith(".KafkaTransactions");
+        boolean isEmitter = isRequest || isTransactional || name.endsWith("Emitter");
         if (LOOKUPS.contains(name)) {
             addInjection(usages, channel, owner, arguments.get(0));
         } else if (isEmitter != channel.isIncoming()) {
-            usages.add(
-                    new ChannelUsage(owner, isEmitter ? arguments.get(0) : type, isRequest ? arguments.get(1) : null));
+            usages.add(new ChannelUsage(
+                    owner, isEmitter ? arguments.get(0) : type, isRequest ? arguments.get(1) : null, isTransactional));
         }
     }
 }

@@ -48,6 +48,9 @@ final class SerdeDetection {
         if (isIncoming && types.stream().anyMatch(RecordType::isBatch)) {
             detection.setDefault("batch", "true");
         }
+        if (usages.stream().anyMatch(ChannelUsage::isTransactional)) {
+            detection.setDefault("transactional.id", "${quarkus.application.name}-" + channel.name());
+        }
         return detection.attributes;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.connector.ConsumerRecords;
 import io.rowlock.connector.KafkaRequestReply;
+import io.rowlock.connector.KafkaTransactions;
 import io.rowlock.connector.Record;
 import io.rowlock.connector.Serializer;
 import io.rowlock.quarkus.ObjectMapperSerializer;
@@ -45,6 +46,10 @@ class SerdeDetectionTest {
         @Channel("emitter")
         @Nullable
         Instance<MutinyEmitter<Record<UUID, Sku>>> emitter;
+
+        @Channel("atomic")
+        @Nullable
+        KafkaTransactions<String> atomic;
 
         @Channel("stream")
         @Nullable
@@ -90,13 +95,14 @@ class SerdeDetectionTest {
         List<ChannelUsage> usages = ChannelUsage.find(index, channel);
         assertThat(usages).isNotEmpty();
         return SerdeDetection.detect(new SerdeFinder(index, index), config, channel, usages).entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue().replaceAll("[\\w.]*[.$]", ""))
+                .map(each -> each.getKey() + "=" + each.getValue().replaceAll("\\b(io|org|java)\\.[\\w.]*[.$]", ""))
                 .collect(Collectors.joining(" "));
     }
 
     @ParameterizedTest
     @CsvSource({
         "emitter, false, key.serializer=UUIDSerializer value.serializer=SkuSerializer",
+        "atomic, false, transactional.id=${quarkus.application.name}-atomic value.serializer=StringSerializer",
         "stream, true, value.deserializer=JsonObjectDeserializer",
         "request, false, reply.value.deserializer=DoubleDeserializer value.serializer=BufferSerializer",
         "primitive, true, value.deserializer=LongDeserializer",

@@ -46,7 +46,7 @@ record BrokerOptions(int port, @Nullable Path dataDirectory, Map<String, Integer
                 topics);
     }
 
-    /** Starts the broker. It has no shutdown hook, because Quarkus closes it after the application has stopped. */
+    /** Starts the broker. It has no shutdown hook, because it must outlast the application when dev mode exits. */
     EmbeddedBroker start() {
         EmbeddedBrokerBuilder builder = EmbeddedBroker.builder().port(port).withoutShutdownHook();
         if (dataDirectory != null) {

@@ -26,7 +26,8 @@ final class BrokerService implements Startable {
 
     private final BrokerOptions options;
     private final @Nullable Path sharedDirectory;
-    private Closeable running = () -> {};
+    private final Thread atExit = new Thread(this::stopAtExit, "rowlock-devservice-exit");
+    private volatile Closeable running = () -> {};
     private String address = "";
     private boolean hasJoined;
     private long startMillis;
@@ -73,6 +74,20 @@ final class BrokerService implements Startable {
         return options.equals(wanted) && Objects.equals(sharedDirectory, wantedDirectory);
     }
 
+    /** Quarkus leaves the Dev Services of a {@code @QuarkusTest} running, which would leave the temporary data behind. */
+    BrokerService stoppingAtExit() {
+        Runtime.getRuntime().addShutdownHook(atExit);
+        return this;
+    }
+
+    private void stopAtExit() {
+        try {
+            running.close();
+        } catch (IOException e) {
+            LOG.warn("The Rowlock Dev Service cannot delete its files", e);
+        }
+    }
+
     void logStart() {
         if (hasJoined) {
             LOG.infof(
@@ -94,6 +109,11 @@ final class BrokerService implements Startable {
 
     @Override
     public void close() throws IOException {
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException exitHasBegun) {
+            // The hook may also close the broker, which is harmless.
+        }
         running.close();
     }
 }

@@ -55,7 +55,7 @@ public class DevServiceProcessor {
                 .serviceConfig(config)
                 // An integration test passes these as system properties, which would override the application's value.
                 .config(isSet(all, OFFSET_RESET) ? Map.of() : Map.of(OFFSET_RESET, "earliest"))
-                .startable(() -> new BrokerService(options, directory))
+                .startable(() -> new BrokerService(options, directory).stoppingAtExit())
                 .postStartHook(BrokerService::logStart)
                 .configProvider(Map.of(BOOTSTRAP_SERVERS, BrokerService::getConnectionInfo))
                 .build());
