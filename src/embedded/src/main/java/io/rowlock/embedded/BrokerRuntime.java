@@ -138,7 +138,7 @@ final class BrokerRuntime implements AutoCloseable {
                 new RunningBroker.Dependencies(
                         vertx,
                         directory,
-                        new Broker.Stores(store, storage.groups(store, membership), store),
+                        new Broker.Stores(store, storage.groups(store), store),
                         membership,
                         metadata),
                 List.of(),

@@ -8,8 +8,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.io.DataOutputStream;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
+import java.util.LinkedHashSet;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.group.store.PendingOffset;
+import io.rowlock.broker.group.store.ProducerEpochs;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionState;
 
-/** Stores the committed offsets of all groups in a file in the data directory. */
+/**
+ * Stores committed offsets and transactions in one file, so that a decision and its offsets are atomic. The transactions
+ * follow the offsets, and are absent in files of release d81aebf.
+ */
 final class OffsetsFile {
 
     private static final String NAME = "embedded-offsets";
@@ -21,14 +32,22 @@ final class OffsetsFile {
         this.file = new SnapshotFile(disk, root.resolve(NAME));
     }
 
-    List<OffsetCommit> read() throws IOException {
-        return file.read(List.of(), in -> {
-            List<OffsetCommit> offsets = new ArrayList<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                offsets.add(offset(in));
-            }
-            return offsets;
+
+    InMemoryGroupStore.Contents read() throws IOException {
+        return file.read(new InMemoryGroupStore.Contents(List.of(), List.of(), List.of(), 0), in -> {
+            List<OffsetCommit> offsets = list(in, OffsetsFile::offset);
+            return in.available() == 0
+                    ? new InMemoryGroupStore.Contents(offsets, List.of(), List.of(), 0)
+                    : new InMemoryGroupStore.Contents(offsets, list(in, OffsetsFile::transaction), list(in, OffsetsFile::pending), in.readLong());
         });
+    }
+
+    private static <T> List<T> list(DataInputStream in, SnapshotFile.Reader<T> element) throws IOException {
+        List<T> elements = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            elements.add(element.read(in));
+        }
+        return elements;
     }
 
     private static OffsetCommit offset(DataInputStream in) throws IOException {
@@ -36,17 +55,70 @@ final class OffsetsFile {
         return new OffsetCommit(key, in.readLong(), in.readInt(), in.readUTF(), null);
     }
 
-    void write(List<OffsetCommit> offsets) throws IOException {
+    private static PendingOffset pending(DataInputStream in) throws IOException {
+        return new PendingOffset(in.readLong(), offset(in), in.readBoolean());
+    }
+
+    private static TransactionSnapshot transaction(DataInputStream in) throws IOException {
+        return new TransactionSnapshot(in.readUTF(), in.readLong(), new ProducerEpochs(in.readLong(), in.readShort(), in.readLong(), in.readShort()),
+                in.readInt(), state(in.readUTF()), in.readLong(), in.readBoolean(),
+                new LinkedHashSet<>(list(in, each -> new PartitionId(SnapshotFile.readId(each), each.readInt()))), in.readLong(), in.readLong());
+    }
+
+    private static TransactionState state(String name) throws IOException {
+        TransactionState state = TransactionState.named(name);
+        if (state == null) {
+            throw new IOException(NAME + " has the unknown transaction state '" + name + "'");
+        }
+        return state;
+    }
+
+    void write(InMemoryGroupStore.Contents contents) throws IOException {
         file.write(out -> {
-            out.writeInt(offsets.size());
-            for (OffsetCommit offset : offsets) {
-                out.writeUTF(offset.key().groupId());
-                SnapshotFile.write(out, offset.key().topicId());
-                out.writeInt(offset.key().partition());
-                out.writeLong(offset.offset());
-                out.writeInt(offset.leaderEpoch());
-                out.writeUTF(offset.metadata());
+            out.writeInt(contents.offsets().size());
+            for (OffsetCommit offset : contents.offsets()) {
+                write(out, offset);
             }
+            out.writeInt(contents.transactions().size());
+            for (TransactionSnapshot transaction : contents.transactions()) {
+                write(out, transaction);
+            }
+            out.writeInt(contents.pending().size());
+            for (PendingOffset pending : contents.pending()) {
+                out.writeLong(pending.producerId());
+                write(out, pending.commit());
+                out.writeBoolean(pending.superseded());
+            }
+            out.writeLong(contents.lastEpoch());
         });
+    }
+
+    private static void write(DataOutputStream out, OffsetCommit offset) throws IOException {
+        out.writeUTF(offset.key().groupId());
+        SnapshotFile.write(out, offset.key().topicId());
+        out.writeInt(offset.key().partition());
+        out.writeLong(offset.offset());
+        out.writeInt(offset.leaderEpoch());
+        out.writeUTF(offset.metadata());
+    }
+
+    private static void write(DataOutputStream out, TransactionSnapshot transaction) throws IOException {
+        out.writeUTF(transaction.transactionalId());
+        out.writeLong(transaction.baseSlotEpoch());
+        out.writeLong(transaction.producer().producerId());
+        out.writeShort(transaction.producer().epoch());
+        out.writeLong(transaction.producer().lastProducerId());
+        out.writeShort(transaction.producer().lastEpoch());
+        out.writeInt(transaction.timeoutMs());
+        out.writeUTF(transaction.state().displayName());
+        out.writeLong(transaction.number());
+        out.writeBoolean(transaction.epochBumped());
+        out.writeInt(transaction.partitions().size());
+        for (PartitionId partition : transaction.partitions()) {
+            SnapshotFile.write(out, partition.topicId());
+            out.writeInt(partition.index());
+        }
+        out.writeLong(transaction.startedAtMs());
+        out.writeLong(transaction.updatedAtMs());
     }
 }

@@ -21,83 +21,90 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
- * An in-memory group store that writes committed offsets to a file before it acknowledges them. Members are not
+ * An in-memory group store that writes offsets and transactions to a file before it acknowledges them. Members are not
  * persisted, and rejoin after a restart.
  */
-final class PersistentGroupStore implements GroupStore {
-
-    private static final Set<Integer> ALL_SLOTS =
-            IntStream.range(0, GroupSlots.COUNT).boxed().collect(Collectors.toUnmodifiableSet());
+final class PersistentGroupStore implements GroupStore, TransactionStore {
 
     private final InMemoryGroupStore memory;
     private final OffsetsFile file;
 
-    PersistentGroupStore(InMemoryGroupStore memory, OffsetsFile file) {
+    /** Loads the file into {@code memory}. */
+    PersistentGroupStore(InMemoryGroupStore memory, OffsetsFile file) throws IOException {
         this.memory = memory;
         this.file = file;
+        memory.restore(file.read());
     }
 
-    /** Loads the persisted offsets. Call it after the node has registered, and before it coordinates groups. */
-    void restore(int nodeId, long brokerEpoch) throws IOException {
-        Map<Integer, Long> free = new HashMap<>();
-        List<SlotHolder> holders = join(memory.slotHolders());
-        ALL_SLOTS.forEach(slot -> free.put(slot, holders.get(slot).epoch()));
-        Map<Integer, Long> held = SlotGrant.epochs(join(memory.takeSlots(nodeId, brokerEpoch, free, true)));
-        join(memory.commitOffsets(held, file.read()));
-        join(memory.releaseSlots(held));
-    }
-
-    /** The in-memory store completes synchronously. */
-    private static <T> T join(CompletionStage<T> response) {
-        return response.toCompletableFuture().join();
-    }
-
-    private <T> T persistAndReturn(T result) {
-        try {
-            save();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot persist committed offsets", e);
+    /** Holds the store's lock until the file is written, so that no read sees a change that a kill would lose. */
+    private <T> CompletionStage<T> persisting(Supplier<CompletionStage<T>> change) {
+        synchronized (memory) {
+            // The in-memory store completes synchronously.
+            return change.get().thenApply(result -> {
+                try {
+                    file.write(memory.contents());
+                } catch (IOException e) {
+                    throw new UncheckedIOException("cannot persist committed offsets and transactions", e);
+                }
+                return result;
+            });
         }
-        return result;
     }
 
-    private synchronized void save() throws IOException {
-        List<String> groups = join(memory.loadGroups(ALL_SLOTS)).stream()
-                .map(GroupSnapshot::groupId)
-                .toList();
-        List<List<CommittedOffset>> offsets = join(memory.fetchOffsets(groups.stream()
-                .map(group -> new CommittedOffsetQuery(group, null))
-                .toList()));
-        List<OffsetCommit> all = new ArrayList<>();
-        for (int i = 0; i < groups.size(); i++) {
-            for (CommittedOffset offset : offsets.get(i)) {
-                OffsetKey key = new OffsetKey(groups.get(i), offset.topicId(), offset.partition());
-                all.add(new OffsetCommit(key, offset.offset(), offset.leaderEpoch(), offset.metadata(), null));
-            }
-        }
-        file.write(all);
+    /** Persists new slot epochs only if markers can depend on them. */
+    private <T> CompletionStage<T> persistingEpochs(Supplier<CompletionStage<T>> change) {
+        return memory.contents().transactions().isEmpty() ? change.get() : persisting(change);
+    }
+
+    @Override
+    public TransactionStore transactions() {
+        return this;
+    }
+
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
+        return memory.transactions().load(slots);
+    }
+
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
+        return memory.transactions().findByProducerId(producerId);
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions) {
+        return persisting(() -> memory.transactions().write(held, transactions));
+    }
+
+    @Override
+    public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+        return persisting(() -> memory.transactions().addPendingOffsets(held, requests));
     }
 
     @Override
     public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
-        return memory.commitOffsets(held, commits).thenApply(this::persistAndReturn);
+        return persisting(() -> memory.commitOffsets(held, commits));
     }
 
     @Override
     public CompletionStage<Set<Integer>> deleteOffsets(Map<Integer, Long> held, List<OffsetKey> offsets) {
-        return memory.deleteOffsets(held, offsets).thenApply(this::persistAndReturn);
+        return persisting(() -> memory.deleteOffsets(held, offsets));
     }
 
     @Override
     public CompletionStage<Set<Integer>> deleteGroups(Map<Integer, Long> held, Set<String> groupIds) {
-        return memory.deleteGroups(held, groupIds).thenApply(this::persistAndReturn);
+        return persisting(() -> memory.deleteGroups(held, groupIds));
     }
 
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
-        return memory.expireOffsets(held, retention).thenApply(this::persistAndReturn);
+        return persisting(() -> memory.expireOffsets(held, retention));
     }
 
     @Override
@@ -107,13 +114,13 @@ final class PersistentGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> acquireSlots(int nodeId, long brokerEpoch) {
-        return memory.acquireSlots(nodeId, brokerEpoch);
+        return persistingEpochs(() -> memory.acquireSlots(nodeId, brokerEpoch));
     }
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> takeSlots(
             int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean patient) {
-        return memory.takeSlots(nodeId, brokerEpoch, seen, patient);
+        return persistingEpochs(() -> memory.takeSlots(nodeId, brokerEpoch, seen, patient));
     }
 
     @Override

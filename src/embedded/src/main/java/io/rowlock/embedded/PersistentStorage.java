@@ -78,9 +78,7 @@ final class PersistentStorage implements Storage {
     }
 
     @Override
-    public GroupStore groups(InMemoryMetadataStore cluster, Membership membership) throws IOException {
-        PersistentGroupStore groups = new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile);
-        groups.restore(membership.nodeId(), membership.brokerEpoch());
-        return groups;
+    public GroupStore groups(InMemoryMetadataStore cluster) throws IOException {
+return new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile);
     }
 }

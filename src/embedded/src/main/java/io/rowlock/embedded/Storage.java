@@ -18,6 +18,5 @@ interface Storage {
     /** Subscribes to metadata changes, ahead of the broker's own listeners. */
     void persistChangesOf(MetadataCache metadata);
 
-    /** @param membership must have joined */
-    GroupStore groups(InMemoryMetadataStore cluster, Membership membership) throws IOException;
+    GroupStore groups(InMemoryMetadataStore cluster) throws IOException;
 }

@@ -42,7 +42,7 @@ final class TemporaryStorage implements Storage {
     public void persistChangesOf(MetadataCache metadata) {}
 
     @Override
-    public GroupStore groups(InMemoryMetadataStore cluster, Membership membership) {
+    public GroupStore groups(InMemoryMetadataStore cluster) {
         return new InMemoryGroupStore(cluster, clock);
     }
 }

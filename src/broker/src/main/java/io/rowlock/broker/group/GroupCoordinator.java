@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * Coordinates the groups in the slots that this node holds. A response reflects only persisted state, unless its method
@@ -90,21 +91,14 @@ public final class GroupCoordinator {
             OperationQueue.Limits limits) {
         List<GroupShard> parts = new ArrayList<>();
         this.nodeId = nodeId;
-        for (int i = 0; i < owners.size(); i++) {
-            parts.add(new GroupShard(
-                    store, owners.get(i), ports, settings, slots(i, owners.size()), limits, new Events()));
-        }
-        shards = List.copyOf(parts);
-        slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), shards, nodeId);
-    }
+slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), nodeId);
+for (int i = 0; i < owners.size(); i++) { parts.add(new GroupShard(store, owners.get(i), ports, settings, limits, slotManager, i, owners.size())); }
+shards = List.copyOf(parts);
+shards.forEach(slotManager::add);
+}
 
-    private static Set<Integer> slots(int shard, int shards) {
-        Set<Integer> slots = new HashSet<>();
-        for (int slot = shard; slot < GroupSlots.COUNT; slot += shards) {
-            slots.add(slot);
-        }
-        return slots;
-    }
+/** The manager of this node's slots, which other coordinators share. {@link #start} and {@link #stop} control it. */
+public SlotManager slotManager() { return slotManager; }
 
     private GroupShard shard(int slot) {
         return shards.get(slot % shards.size());
@@ -274,7 +268,17 @@ public final class GroupCoordinator {
         shard.owner().execute(() -> shard.commit(groupId, slot, claim, offsets, callback), host);
     }
 
-    /** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
+    /**
+     * Like {@link #commit}, but the offsets stay pending until their transaction is decided. Fails with
+     * INVALID_TXN_STATE if the transaction is no longer ongoing.
+     */
+public void commitInTransaction(String groupId, MemberClaim claim, TransactionalOffsets offsets, Executor host, Consumer<OffsetCommitResult> callback) {
+ int slot = GroupSlots.of(groupId);
+ GroupShard shard = shard(slot);
+ shard.owner().execute(() -> shard.commitInTransaction(groupId, slot, claim, offsets, callback), host);
+}
+
+/** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
     public void fetch(CommittedOffsetQuery query, Executor host, Consumer<OffsetFetchResult> callback) {
         int slot = GroupSlots.of(query.groupId());
         GroupShard shard = shard(slot);
@@ -296,19 +300,5 @@ public final class GroupCoordinator {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.deleteGroup(groupId, slot, callback), host);
-    }
-
-    /** Forwards a shard's events to the slot manager. */
-    private final class Events implements GroupShard.Listener {
-
-        @Override
-        public void onStoreFailure(Throwable failure) {
-            slotManager.onStoreFailure(failure);
-        }
-
-        @Override
-        public void onSlotsLost(Set<Integer> slots) {
-            slotManager.onSlotsLost(slots);
-        }
     }
 }

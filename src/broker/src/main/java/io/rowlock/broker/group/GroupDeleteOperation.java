@@ -42,7 +42,7 @@ final class GroupDeleteOperation extends StoreOperation {
             GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
         all(GroupDeleteOperation.class, batch).forEach(deletion -> deletion.sent = true);
         return store.deleteGroups(
-                held, batch.stream().map(StoreOperation::groupId).collect(Collectors.toSet()));
+                held, batch.stream().map(StoreOperation::key).collect(Collectors.toSet()));
     }
 
     @Override

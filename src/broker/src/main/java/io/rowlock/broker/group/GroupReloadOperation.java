@@ -47,7 +47,7 @@ final class GroupReloadOperation extends StoreOperation {
         return store.loadGroups(held.keySet()).thenApply(groups -> {
             Map<String, GroupSnapshot> byId =
                     groups.stream().collect(Collectors.toMap(GroupSnapshot::groupId, Function.identity()));
-            all(GroupReloadOperation.class, batch).forEach(reload -> reload.result = byId.get(reload.groupId()));
+            all(GroupReloadOperation.class, batch).forEach(reload -> reload.result = byId.get(reload.key()));
             return Set.of();
         });
     }

@@ -28,45 +28,33 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.group.slot.CoordinatorShard;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * A fixed subset of the slots, whose groups one owner loads and serves. Confined to that owner, except for the methods
  * marked thread-safe.
  */
-final class GroupShard implements OperationQueue.Shard, SlotManager.Shard {
+final class GroupShard extends CoordinatorShard<GroupSnapshot> {
 
     private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
 
     /** A shard's sources of time and randomness. */
     record Ports(Clock clock, Scheduler scheduler, RandomSource random) {}
 
-    /** Receives a shard's events, on the shard's owner. */
-    interface Listener {
-
-        /** The store failed. The shard sends nothing more until {@link #onSlotsGranted}. */
-        void onStoreFailure(Throwable failure);
-
-        /** These slots were lost to another node. */
-        void onSlotsLost(Set<Integer> slots);
-    }
-
     private final GroupStore store;
-    private final OwnerExecutor owner;
     private final Ports ports;
     private final CoordinatorSettings settings;
-    private final ShardSlots slots;
-    private final Listener listener;
     private final OperationQueue queue;
     private final GroupTable groups;
     private final GroupsPendingReload pendingReload;
     private final ShardRequests offsets;
     private final OffsetExpiryTask expiry;
-    private int loads;
     /** The error for all requests once the shard is stopping. */
     private @Nullable ErrorCode stopping;
 
     private @Nullable Runnable onStopped;
-    private @Nullable Runnable onLoaded;
     private Scheduler.@Nullable Timer stopTimer;
 
     GroupShard(
@@ -74,36 +62,25 @@ final class GroupShard implements OperationQueue.Shard, SlotManager.Shard {
             OwnerExecutor owner,
             Ports ports,
             CoordinatorSettings settings,
-            Set<Integer> slots,
-            OperationQueue.Limits limits,
-            Listener listener) {
+            OperationQueue.Limits limits, SlotManager manager, int index, int count) {
+super(owner, manager, index, count);
         this.store = store;
-        this.owner = owner;
         this.ports = ports;
         this.settings = settings;
-        this.slots = new ShardSlots(slots);
-        this.listener = listener;
         this.queue = new OperationQueue(store, owner, ports.clock(), ports.scheduler(), this, limits);
         this.groups = new GroupTable(owner, ports, settings.groups(), queue);
         this.pendingReload = new GroupsPendingReload(groups, queue, this::serves);
         this.groups.setReloader(pendingReload::add);
         this.offsets = new ShardRequests(owner, ports, settings.commitTimeout(), groups, queue, pendingReload);
-        this.expiry = new OffsetExpiryTask(owner, ports.scheduler(), settings, this.slots, groups, queue);
+        this.expiry = new OffsetExpiryTask(owner, ports.scheduler(), settings, slots, groups, queue);
     }
 
-    OwnerExecutor owner() {
-        return owner;
-    }
 
     /** Thread-safe. */
     long rebalances() {
         return groups.rebalances();
     }
 
-    /** Thread-safe. */
-    SlotState state(int slot) {
-        return slots.state(slot);
-    }
 
     // Requests
 
@@ -202,7 +179,12 @@ final class GroupShard implements OperationQueue.Shard, SlotManager.Shard {
         }
     }
 
-    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
+    void commitInTransaction(String groupId, int slot, MemberClaim claim, TransactionalOffsets commits, Consumer<OffsetCommitResult> callback) {
+ ErrorCode rejection = checkAvailable(groupId, slot);
+ if (rejection == ErrorCode.NONE) { offsets.commitInTransaction(groupId, slot, claim, commits, callback); } else { callback.accept(OffsetCommitResult.failure(rejection)); }
+}
+
+void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
         ErrorCode rejection = checkAvailable(query.groupId(), slot);
         if (rejection == ErrorCode.NONE) {
             offsets.fetch(query, slot, callback);
@@ -231,99 +213,20 @@ final class GroupShard implements OperationQueue.Shard, SlotManager.Shard {
 
     // Slots
 
-    @Override
-    public void pause(Runnable then) {
-        owner.execute(() -> queue.pause(then));
-    }
+@Override
+protected OperationQueue queue() { return queue; }
 
-    @Override
-    public void onSlotsGranted(Map<Integer, SlotGrant> held) {
-        owner.execute(() -> {
-            unloadSlots(slots.applyGrants(held));
-            queue.resume();
-            loads++;
-            Set<Integer> toLoad = slots.toLoad();
-            if (!toLoad.isEmpty()) {
-                load(toLoad, loads);
-            }
-        });
-    }
+@Override
+protected CompletionStage<List<GroupSnapshot>> read(Set<Integer> toLoad) { return store.loadGroups(toLoad); }
 
-    @Override
-    public void revokeSlots(Set<Integer> lost) {
-        owner.execute(() -> {
-            Set<Integer> mine = new HashSet<>(lost);
-            mine.retainAll(slots.all());
-            slots.markLost(mine);
-            unloadSlots(mine);
-        });
-    }
+@Override
+protected String keyOf(GroupSnapshot group) { return group.groupId(); }
 
-    /** Runs {@code then} once the groups of all slots that the node holds are loaded. Any thread. */
-    void whenLoaded(Runnable then) {
-        owner.execute(() -> {
-            onLoaded = then;
-            maybeNotifyLoaded();
-        });
-    }
+@Override
+protected void restore(GroupSnapshot group) { pendingReload.restore(group); }
 
-    private void maybeNotifyLoaded() {
-        Runnable then = onLoaded;
-        if (then != null && slots.toLoad().isEmpty()) {
-            onLoaded = null;
-            then.run();
-        }
-    }
-
-    private void load(Set<Integer> toLoad, int load) {
-        StoreCalls.call(() -> store.loadGroups(toLoad))
-                .whenComplete((loaded, failure) -> owner.execute(() -> {
-                    if (load != loads) {
-                        return;
-                    }
-                    if (failure != null) {
-                        listener.onStoreFailure(failure);
-                    } else {
-                        onGroupsLoaded(toLoad, loaded);
-                    }
-                }));
-    }
-
-    private void onGroupsLoaded(Set<Integer> requested, Collection<GroupSnapshot> loaded) {
-        Set<Integer> stillHeld = slots.toLoad();
-        stillHeld.retainAll(requested);
-        for (GroupSnapshot group : loaded) {
-            if (stillHeld.contains(GroupSlots.of(group.groupId()))) {
-                pendingReload.restore(group);
-            }
-        }
-        slots.markLoaded(stillHeld);
-        maybeNotifyLoaded();
-    }
-
-    @Override
-    public @Nullable Long epoch(int slot) {
-        return slots.epoch(slot);
-    }
-
-    @Override
-    public void onSlotsLost(Set<Integer> lost) {
-        slots.markLost(lost);
-        unloadSlots(lost);
-        listener.onSlotsLost(lost);
-    }
-
-    private void unloadSlots(Set<Integer> lost) {
-        if (!lost.isEmpty()) {
-            groups.unload(lost, ErrorCode.NOT_COORDINATOR);
-            queue.failSlots(lost, ErrorCode.NOT_COORDINATOR);
-        }
-    }
-
-    @Override
-    public void onStoreFailure(Throwable failure) {
-        listener.onStoreFailure(failure);
-    }
+@Override
+protected void unload(Set<Integer> lost) { groups.unload(lost, ErrorCode.NOT_COORDINATOR); }
 
     // From start to stop
 

@@ -177,7 +177,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
     }
 
     private void await(GroupWriteOperation write, List<DeferredResponse> more) {
-        responses.change(write.groupId(), write.await(more));
+        responses.change(write.key(), write.await(more));
     }
 
     /** Whether the quota allows the group another response that waits for a write. */

@@ -101,7 +101,7 @@ final class GroupWriteOperation extends StoreOperation {
         for (GroupWriteOperation write : all(GroupWriteOperation.class, batch)) {
             GroupSnapshot snapshot = write.entry.snapshot();
             // The last write wins. An earlier one may belong to a deleted group with the same id.
-            latest.put(write.groupId(), snapshot);
+            latest.put(write.key(), snapshot);
             write.sent = snapshot;
         }
         return store.writeGroups(held, List.copyOf(latest.values()));
@@ -112,7 +112,7 @@ final class GroupWriteOperation extends StoreOperation {
         if (sent != null) {
             entry.persisted(this, sent);
         }
-        listener.onResponsesReleased(groupId(), responses.size());
+        listener.onResponsesReleased(key(), responses.size());
         DeferredResponse.sendAll(responses.values(), nowNanos);
     }
 
@@ -121,7 +121,7 @@ final class GroupWriteOperation extends StoreOperation {
         entry.clearWrite(this);
         List<DeferredResponse> failed = List.copyOf(responses.values());
         responses.clear();
-        listener.onResponsesReleased(groupId(), failed.size());
+        listener.onResponsesReleased(key(), failed.size());
         DeferredResponse.failAll(failed, error);
         listener.onWriteFailed(entry);
     }

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.group.offsets.PendingOffsetsOperation;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * Offset commit, fetch and delete, and group deletion. Each waits for the store with a timeout. Confined to the owner.
@@ -79,7 +81,16 @@ final class ShardRequests {
         }
     }
 
-    /** An unknown group accepts commits only from non-members. */
+    void commitInTransaction(String groupId, int slot, MemberClaim claim, TransactionalOffsets offsets, Consumer<OffsetCommitResult> callback) {
+ GroupEntry entry = groups.find(groupId);
+ ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkTransactionalCommit(claim);
+ if (error != ErrorCode.NONE) { callback.accept(OffsetCommitResult.failure(error)); return; }
+ Runnable persisted = () -> groups.markPersisted(groupId);
+ offer(new PendingOffsetsOperation(groupId, slot, deadline(), offsets, persisted, callback));
+ if (entry != null) { entry.touch(queue.accepted()); }
+}
+
+/** An unknown group accepts commits only from non-members. */
     private static ErrorCode checkNonMember(MemberClaim claim) {
         return claim.generation() < 0 ? ErrorCode.NONE : ErrorCode.GROUP_ID_NOT_FOUND;
     }

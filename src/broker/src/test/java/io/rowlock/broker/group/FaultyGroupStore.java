@@ -21,6 +21,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /** Wraps a real store in a connection that injects faults. */
 final class FaultyGroupStore implements GroupStore {
@@ -248,4 +251,22 @@ final class FaultyGroupStore implements GroupStore {
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return through(control, "expire", () -> store.expireOffsets(held, retention));
     }
+
+@Override
+public TransactionStore transactions() {
+ TransactionStore real = store.transactions();
+ return new TransactionStore() {
+  @Override
+  public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) { return through(control, "load transactions", () -> real.load(slots)); }
+
+  @Override
+  public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) { return through(control, "find transactions", () -> real.findByProducerId(producerId)); }
+
+  @Override
+  public CompletionStage<Set<Integer>> write(Map<Integer, Long> slots, List<TransactionSnapshot> transactions) { return through(line, "write transactions", () -> real.write(slots, transactions)); }
+
+  @Override
+  public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> slots, List<TransactionalOffsets> requests) { return through(line, "add pending offsets", () -> real.addPendingOffsets(slots, requests)); }
+ };
+}
 }

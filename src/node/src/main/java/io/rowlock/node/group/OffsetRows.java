@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** The SQL that fetches, deletes and expires committed offsets. Each method runs one statement. */
 final class OffsetRows {
@@ -25,14 +26,18 @@ final class OffsetRows {
 
     /** {@code OFFSET 0} makes PostgreSQL look up each group in the view, instead of computing the whole view. */
     private static final String FETCH = """
-            SELECT q.number, o.topic_id, o.partition_index, o.committed_offset, o.leader_epoch, o.metadata
+            SELECT q.number, o.topic_id, o.partition_index, o.committed_offset, o.leader_epoch, o.metadata, false
             FROM unnest(?::integer[], ?::text[]) AS q (number, group_id)
             CROSS JOIN LATERAL (SELECT * FROM rowlock.group_offset WHERE group_id = q.group_id OFFSET 0) AS o
             UNION ALL
-            SELECT q.number, o.topic_id, o.partition_index, o.committed_offset, o.leader_epoch, o.metadata
+            SELECT q.number, o.topic_id, o.partition_index, o.committed_offset, o.leader_epoch, o.metadata, false
             FROM unnest(?::integer[], ?::text[], ?::uuid[]) AS q (number, group_id, topic_id)
             CROSS JOIN LATERAL (
                 SELECT * FROM rowlock.group_offset WHERE group_id = q.group_id AND topic_id = q.topic_id OFFSET 0) AS o
+            UNION ALL
+            SELECT DISTINCT q.number, p.topic_id, p.partition_index, -1, -1, '', true
+            FROM unnest(?::integer[], ?::text[]) AS q (number, group_id)
+            JOIN rowlock.pending_offset AS p USING (group_id)
             """;
 
     private static final String DELETE = SlotRows.OWNED + """
@@ -45,9 +50,12 @@ final class OffsetRows {
                 DELETE FROM rowlock.committed_offset AS o
                 USING k
                 JOIN owned USING (slot)
-                WHERE o.group_id = k.group_id
-                  AND o.topic_id = k.topic_id
-                  AND o.partition_index = k.partition_index
+                WHERE (o.group_id, o.topic_id, o.partition_index) = (k.group_id, k.topic_id, k.partition_index)
+            ), pending_gone AS (
+                DELETE FROM rowlock.pending_offset AS p
+                USING k
+                JOIN owned USING (slot)
+                WHERE (p.group_id, p.topic_id, p.partition_index) = (k.group_id, k.topic_id, k.partition_index)
             )
             SELECT slot FROM owned
             """;
@@ -139,9 +147,14 @@ final class OffsetRows {
                     4,
                     UnnestColumns.groupIds(pairs, number -> queries.get(number).groupId()));
             fetch.setArray(5, uuids(connection, topics));
+List<Integer> stable = IntStream.range(0, queries.size()).filter(number -> queries.get(number).withPending()).boxed().toList();
+fetch.setObject(6, UnnestColumns.ints(stable, number -> number));
+fetch.setObject(7, UnnestColumns.groupIds(stable, number -> queries.get(number).groupId()));
             try (ResultSet rows = fetch.executeQuery()) {
                 while (rows.next()) {
-                    results.get(rows.getInt(1)).add(offset(rows));
+                    int number = rows.getInt(1);
+CommittedOffset offset = offset(rows);
+if (queries.get(number).selects(offset.topicId())) { results.get(number).add(offset); }
                 }
             }
         }
@@ -154,7 +167,7 @@ final class OffsetRows {
                 row.getInt(3),
                 row.getLong(4),
                 row.getInt(5),
-                StoredText.decode(row.getString(6)));
+                StoredText.decode(row.getString(6)), row.getBoolean(7));
     }
 
     static void expire(Connection connection, int slot, long epoch, Duration retention) throws SQLException {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.group.store.TransactionStore;
 
 /**
  * The {@link GroupStore} in PostgreSQL. It has its own connection pool, so that a slow metadata query cannot delay a
@@ -72,7 +73,10 @@ public class PostgresGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<List<SlotHolder>> slotHolders() {
+public TransactionStore transactions() { return new PostgresTransactionStore(source, writer, others); }
+
+@Override
+public CompletionStage<List<SlotHolder>> slotHolders() {
         return others.call(() -> statement(SlotRows::holders));
     }
 

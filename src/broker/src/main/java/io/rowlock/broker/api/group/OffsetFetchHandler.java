@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
 
 /**
- * Handles OffsetFetch, versions 1 to 10. RequireStable has no effect, because there are no transactions. If a request
+ * Handles OffsetFetch, versions 1 to 10. With RequireStable, a partition with a pending offset fails (KIP-447). If a request
  * repeats a group or a partition, only the first entry counts.
  */
 public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetFetchResponse> {
@@ -47,12 +48,12 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         short version = context.apiVersion();
         ResponseSizeBudget budget = new ResponseSizeBudget();
         if (version < BATCH_VERSION) {
-            fetch(context, budget, asGroup(request), result -> reply.accept(single(version, request, result)));
+            fetch(context, budget, asGroup(request), request.requireStable(), result -> reply.accept(single(version, request, result)));
             return;
         }
         FanOut.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>collect(
                 distinctGroups(request.groups()),
-                (group, callback) -> fetch(context, budget, group, callback),
+                (group, callback) -> fetch(context, budget, group, request.requireStable(), callback),
                 groups -> reply.accept(new OffsetFetchResponse().setGroups(groups)));
     }
 
@@ -65,8 +66,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     private void fetch(
             RequestContext context,
             ResponseSizeBudget budget,
-            OffsetFetchRequestGroup requested,
-            Consumer<OffsetFetchResponseGroup> callback) {
+            OffsetFetchRequestGroup requested, boolean requireStable, Consumer<OffsetFetchResponseGroup> callback) {
         if (!GroupWriteValidator.isValidGroupId(requested.groupId())) {
             callback.accept(new OffsetFetchResponseGroup()
                     .setGroupId(requested.groupId())
@@ -75,8 +75,8 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         }
         boolean byId = context.apiVersion() >= TOPIC_ID_VERSION;
         OffsetFetchTopics topics = new OffsetFetchTopics(image.get(), byId, requested.topics());
-        coordinator.fetch(
-                topics.query(requested.groupId()),
+        CommittedOffsetQuery query = topics.query(requested.groupId());
+coordinator.fetch(requireStable ? query.includingPending() : query,
                 context,
                 found -> callback.accept(
                         topics.knowsAllTopics(found.offsets()) && budget.tryReserve(bytes(found))

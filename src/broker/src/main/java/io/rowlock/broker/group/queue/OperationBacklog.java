@@ -53,7 +53,7 @@ final class OperationBacklog {
     /**
      * Takes only the first operation that may be sent, if any.
      *
-     * @param paused groups whose operations must not be sent
+     * @param paused keys whose operations must not be sent
      */
     List<StoreOperation> takeOne(Predicate<String> paused) {
         List<StoreOperation> passed = new ArrayList<>();
@@ -64,21 +64,21 @@ final class OperationBacklog {
 
     /**
      * Takes the first operation that may be sent, if any, and the later ones of its class that overtake only other
-     * groups.
+     * keys.
      *
-     * @param paused groups whose operations must not be sent
-     * @param unbatchable groups whose operations must be sent alone
+     * @param paused keys whose operations must not be sent
+     * @param unbatchable keys whose operations must be sent alone
      */
     List<StoreOperation> takeBatch(Predicate<String> paused, Predicate<String> unbatchable) {
         List<StoreOperation> passed = new ArrayList<>();
         StoreOperation first = takeFirst(paused, passed);
-        if (first == null || isUnbatchable(first) || unbatchable.test(first.groupId())) {
+        if (first == null || isUnbatchable(first) || unbatchable.test(first.key())) {
             putBack(passed);
             return first == null ? List.of() : List.of(first);
         }
         List<StoreOperation> batch = new ArrayList<>();
         batch.add(first);
-        Set<String> passedGroups = new HashSet<>();
+        Set<String> passedKeys = new HashSet<>();
         int left = limits.statementMax() - first.statementWeight();
         long bytesLeft = limits.statementBytesMax() - first.statementBytes();
         for (StoreOperation next = waiting.peek(); next != null; next = waiting.peek()) {
@@ -90,15 +90,15 @@ final class OperationBacklog {
             waiting.remove();
             if (next.getClass() == first.getClass()
                     && !isUnbatchable(next)
-                    && !passedGroups.contains(next.groupId())
-                    && !paused.test(next.groupId())
-                    && !unbatchable.test(next.groupId())) {
+                    && !passedKeys.contains(next.key())
+                    && !paused.test(next.key())
+                    && !unbatchable.test(next.key())) {
                 batch.add(next);
                 left -= weight;
                 bytesLeft -= size;
             } else {
                 passed.add(next);
-                passedGroups.add(next.groupId());
+                passedKeys.add(next.key());
             }
         }
         putBack(passed);
@@ -107,7 +107,7 @@ final class OperationBacklog {
 
     private @Nullable StoreOperation takeFirst(Predicate<String> paused, List<StoreOperation> passed) {
         for (StoreOperation next = waiting.poll(); next != null; next = waiting.poll()) {
-            if (!paused.test(next.groupId())) {
+            if (!paused.test(next.key())) {
                 return next;
             }
             passed.add(next);
@@ -119,13 +119,13 @@ final class OperationBacklog {
         return operation.coversSlot() || operation.unknownOutcomes() >= UNKNOWN_OUTCOMES_MAX;
     }
 
-    /** Moves a group's operations to the back of the queue, in the same order. */
-    void moveToBack(String groupId) {
-        List<StoreOperation> ofGroup = waiting.stream()
-                .filter(operation -> operation.groupId().equals(groupId))
+    /** Moves a key's operations to the back of the queue, in the same order. */
+    void moveToBack(String key) {
+        List<StoreOperation> ofKey = waiting.stream()
+                .filter(operation -> operation.key().equals(key))
                 .toList();
-        waiting.removeAll(Set.copyOf(ofGroup));
-        waiting.addAll(ofGroup);
+        waiting.removeAll(Set.copyOf(ofKey));
+        waiting.addAll(ofKey);
     }
 
     /** Returns operations to the front of the queue, in the same order. */

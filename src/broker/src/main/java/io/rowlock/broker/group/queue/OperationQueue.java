@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a shard's operations to the store, with one statement in flight. Operations that arrive meanwhile are batched
- * by class into the next statements. An operation overtakes only operations of other groups. Confined to the owner.
+ * by class into the next statements. An operation overtakes only operations of other keys. Confined to the owner.
  */
 public final class OperationQueue {
 
@@ -37,7 +37,7 @@ public final class OperationQueue {
     }
 
     /**
-     * After this many unknown outcomes, an operation moves behind those of other groups. The store is reachable, or
+     * After this many unknown outcomes, an operation moves behind those of other keys. The store is reachable, or
      * there would be no retry, so this operation may be the one that is too slow.
      */
     private static final int UNKNOWN_OUTCOMES_MAX = 3;
@@ -64,12 +64,12 @@ public final class OperationQueue {
     private final Scheduler scheduler;
     private final LongSupplier nowNanos;
     private final Shard shard;
-    private final SlowGroups slow = new SlowGroups();
+    private final SlowKeys slow = new SlowKeys();
 
     private final OperationBacklog waiting;
     private List<StoreOperation> inFlight = List.of();
     private long sentAtNanos;
-    /** Set while all queued operations belong to paused groups. */
+    /** Set while all queued operations belong to paused keys. */
     private Scheduler.@Nullable Timer retryTimer;
 
     private boolean starting;
@@ -101,7 +101,7 @@ public final class OperationQueue {
         return room;
     }
 
-    /** Queues an operation regardless of the limits. The caller bounds these by the number of groups. */
+    /** Queues an operation regardless of the limits. The caller bounds these by the number of keys. */
     public void add(StoreOperation operation) {
         accepted++;
         waiting.add(operation);
@@ -163,7 +163,7 @@ public final class OperationQueue {
             return;
         }
         long now = nowNanos.getAsLong();
-        Predicate<String> isPaused = groupId -> slow.isPaused(groupId, now);
+        Predicate<String> isPaused = key -> slow.isPaused(key, now);
         List<StoreOperation> batch =
                 unbatchedRemaining > 0 ? waiting.takeOne(isPaused) : waiting.takeBatch(isPaused, slow::isUnbatchable);
         unbatchedRemaining = Math.max(0, unbatchedRemaining - 1);
@@ -221,7 +221,7 @@ public final class OperationQueue {
         for (StoreOperation operation : batch) {
             waiting.release(operation);
             if (operation.locksRows()) {
-                slow.onGroupPersisted(operation.groupId());
+                slow.onPersisted(operation.key());
             }
             StoreCalls.runCallback(() -> {
                 if (lost.contains(operation.slot())) {
@@ -257,7 +257,7 @@ public final class OperationQueue {
         shard.onStoreFailure(cause);
     }
 
-    /** Handles a statement that timed out and was rolled back. Returns false if the store is slow, not one group. */
+    /** Handles a statement that timed out and was rolled back. Returns false if the store is slow, not one key. */
     private boolean onStatementTimeout(List<StoreOperation> batch, Throwable cause) {
         if (batch.size() > 1) {
             unbatchedRemaining = batch.size();
@@ -266,18 +266,17 @@ public final class OperationQueue {
         }
         StoreOperation only = batch.get(0);
         long now = nowNanos.getAsLong();
-        if (!slow.recordTimeout(only.groupId(), now - sentAtNanos, now)) {
+        if (!slow.recordTimeout(only.key(), now - sentAtNanos, now)) {
             return false;
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "A statement for group {0} timed out. Pausing this group for up to 1 minute; other groups continue."
-                        + " Check whether a PostgreSQL session locks its rows. Cause: {1}",
-                only.groupId(),
+                "A statement for {0} timed out. Pausing it for up to 1 minute; others continue."
+                        + " Check whether a PostgreSQL session locks its rows. Cause: {1}", only.subject(),
                 cause.getMessage());
         if (only.mustSucceed()) {
             requeue(batch);
-            waiting.moveToBack(only.groupId());
+            waiting.moveToBack(only.key());
         } else {
             failOperation(only, TRY_AGAIN);
         }
@@ -302,13 +301,12 @@ public final class OperationQueue {
     }
 
     private void deprioritize(StoreOperation operation, Throwable cause) {
-        waiting.moveToBack(operation.groupId());
+        waiting.moveToBack(operation.key());
         boolean first = operation.unknownOutcomes() == UNKNOWN_OUTCOMES_MAX;
         LOG.log(
                 first ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-                "Failed to persist group {0} {1} times in a row although the store is reachable. Retrying after"
-                        + " other groups. Cause: {2}",
-                operation.groupId(),
+                "Failed to persist {0} {1} times in a row although the store is reachable. Retrying after"
+                        + " others. Cause: {2}", operation.subject(),
                 operation.unknownOutcomes(),
                 cause.getMessage());
     }

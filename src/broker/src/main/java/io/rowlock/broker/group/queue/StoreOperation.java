@@ -16,24 +16,27 @@ public abstract class StoreOperation {
     /** The deadline of an operation that never times out. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    private final String groupId;
+    private final String key;
     private final int slot;
     private final long deadlineNanos;
     private int unknownOutcomes;
 
-    protected StoreOperation(String groupId, int slot, long deadlineNanos) {
+    protected StoreOperation(String key, int slot, long deadlineNanos) {
 
-        this.groupId = groupId;
+        this.key = key;
         this.slot = slot;
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** Returns the group. The operations of one group reach the store in order. */
-    public final String groupId() {
-        return groupId;
+    /** Returns the group id or transactional id. The operations of one key reach the store in order. */
+    public final String key() {
+        return key;
     }
 
-    final int slot() {
+    /** Names the key in log lines. */
+protected String subject() { return "group " + key; }
+
+final int slot() {
         return slot;
     }
 
@@ -84,12 +87,12 @@ public abstract class StoreOperation {
         return bytes();
     }
 
-    /** Whether the statement waits for locks on the group's rows. Reads do not. */
+    /** Whether the statement waits for locks on the key's rows. Reads do not. */
     protected boolean locksRows() {
         return true;
     }
 
-    /** Whether the operation affects all groups of its slot. It is then sent alone, and no batch extends past it. */
+    /** Whether the operation affects all keys of its slot. It is then sent alone, and no batch extends past it. */
     protected boolean coversSlot() {
         return false;
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
 
 /**
  * Acquires and maintains this node's share of the slots, one step at a time. Confined to its owner.
@@ -56,7 +57,7 @@ public final class SlotManager {
     private final OwnerExecutor owner;
     private final Clock clock;
     private final SlotStoreClient client;
-    private final List<? extends Shard> shards;
+    private final List<Shard> shards = new ArrayList<>();
     private final int nodeId;
     private final SlotSelector selector;
 
@@ -90,16 +91,16 @@ public final class SlotManager {
             OwnerExecutor owner,
             Clock clock,
             Scheduler scheduler,
-            List<? extends Shard> shards,
             int nodeId) {
         this.store = store;
         this.owner = owner;
         this.clock = clock;
         this.client = new SlotStoreClient(owner, clock, scheduler);
-        this.shards = shards;
         this.nodeId = nodeId;
-        this.selector = new SlotSelector(nodeId, clock);
-    }
+        this.selector = new SlotSelector(nodeId, clock); }
+
+/** Adds a user of the slots. Call it before {@link #start}. */
+public void add(Shard shard) { shards.add(shard); }
 
     /**
      * Thread-safe.
@@ -157,11 +158,10 @@ public final class SlotManager {
         });
     }
 
-    /** Handles slots that a shard lost to another node. Thread-safe. */
+    /** Revokes from all shards the slots that one has lost to another node. Thread-safe. */
     public void onSlotsLost(Set<Integer> slots) {
         client.run(() -> {
-            held.keySet().removeAll(slots);
-            requestPoll();
+            drop(slots); requestPoll();
         });
     }
 

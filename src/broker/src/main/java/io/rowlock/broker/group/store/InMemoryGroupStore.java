@@ -25,6 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InMemoryGroupStore implements GroupStore {
 
+    /**
+     * The state that an embedded broker persists: everything except members and slot holders.
+     *
+     * @param lastEpoch the highest slot epoch. Coordinator epochs derive from it, so it must not fall at a restart
+     */
+    public record Contents(List<OffsetCommit> offsets, List<TransactionSnapshot> transactions, List<PendingOffset> pending, long lastEpoch) {}
+
     private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
 
     private record Group(GroupSnapshot snapshot, long phaseSinceNanos) {}
@@ -39,12 +46,36 @@ public final class InMemoryGroupStore implements GroupStore {
     private final Map<Integer, Slot> slots = new HashMap<>();
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
-    private long lastEpoch;
+    private final InMemoryTransactionStore transactions = new InMemoryTransactionStore(this);
+private long lastEpoch;
 
     /** @param metadata the same cluster's metadata, which says which topics exist and which nodes are alive */
     public InMemoryGroupStore(InMemoryMetadataStore metadata, Clock clock) {
         this.metadata = metadata;
         this.clock = clock;
+    }
+
+    public synchronized Contents contents() {
+        List<OffsetCommit> all = new ArrayList<>();
+        for (String id : groups.keySet()) {
+            for (CommittedOffset offset : fetch(new CommittedOffsetQuery(id, null))) {
+                OffsetKey key = new OffsetKey(id, offset.topicId(), offset.partition());
+                all.add(new OffsetCommit(key, offset.offset(), offset.leaderEpoch(), offset.metadata(), null));
+            }
+        }
+        return new Contents(all, transactions.all(), transactions.pending().toList(), lastEpoch);
+    }
+
+    /** Fills a new store. */
+    public synchronized void restore(Contents contents) {
+        contents.offsets().forEach(this::storeOffset);
+        transactions.restore(contents.transactions(), contents.pending());
+        lastEpoch = contents.lastEpoch();
+    }
+
+    @Override
+    public TransactionStore transactions() {
+        return transactions;
     }
 
     @Override
@@ -146,7 +177,12 @@ public final class InMemoryGroupStore implements GroupStore {
             Set<Integer> lost = lost(held);
             Set<UUID> missing = new HashSet<>();
             for (OffsetCommit commit : GroupWriteValidator.lastPerKey(held, commits)) {
-                if (!lost.contains(GroupSlots.of(commit.key().groupId())) && !storeOffset(commit)) {
+                if (lost.contains(GroupSlots.of(commit.key().groupId()))) {
+ continue;
+}
+if (storeOffset(commit)) {
+ transactions.onCommitted(commit.key());
+} else {
                     missing.add(commit.key().topicId());
                 }
             }
@@ -154,13 +190,14 @@ public final class InMemoryGroupStore implements GroupStore {
         });
     }
 
-    /** Returns false if there is no such topic. */
-    private boolean storeOffset(OffsetCommit commit) {
-        OffsetKey key = commit.key();
-        if (!groups.containsKey(key.groupId())) {
-            put(GroupSnapshot.empty(key.groupId()));
-        }
-        if (metadata.topicName(key.topicId()) == null) {
+    void createIfAbsent(String groupId) {
+ if (!groups.containsKey(groupId)) { put(GroupSnapshot.empty(groupId)); }
+}
+
+boolean hasTopic(UUID topicId) { return metadata.topicName(topicId) != null; }
+
+/** Returns false if there is no such topic. */
+boolean storeOffset(OffsetCommit commit) { OffsetKey key = commit.key(); createIfAbsent(key.groupId()); if (!hasTopic(key.topicId())) {
             return false;
         }
         CommittedOffset offset = new CommittedOffset(
@@ -180,11 +217,11 @@ public final class InMemoryGroupStore implements GroupStore {
         for (StoredOffset stored :
                 offsets.getOrDefault(query.groupId(), Map.of()).values()) {
             CommittedOffset offset = stored.offset();
-            boolean wanted = query.topicIds() == null || query.topicIds().contains(offset.topicId());
-            if (wanted && metadata.topicName(offset.topicId()) != null) {
-                found.add(offset);
-            }
-        }
+            if (query.selects(offset.topicId()) && hasTopic(offset.topicId())) { found.add(offset); } }
+if (query.withPending()) {
+ transactions.pendingOf(query.groupId()).map(OffsetCommit::key).filter(key -> query.selects(key.topicId())).distinct()
+   .forEach(key -> found.add(CommittedOffset.pending(key.topicId(), key.partition())));
+}
         return found;
     }
 
@@ -196,6 +233,7 @@ public final class InMemoryGroupStore implements GroupStore {
             for (OffsetKey key : keys) {
                 if (!lost.contains(GroupSlots.of(key.groupId()))) {
                     offsets.getOrDefault(key.groupId(), new HashMap<>()).remove(key);
+transactions.deletePending(key::equals);
                 }
             }
             return lost;
@@ -209,10 +247,7 @@ public final class InMemoryGroupStore implements GroupStore {
             Set<Integer> lost = lost(held);
             for (String id : groupIds) {
                 if (!lost.contains(GroupSlots.of(id))) {
-                    groups.remove(id);
-                    offsets.remove(id);
-                }
-            }
+                    groups.remove(id); offsets.remove(id); transactions.deletePending(key -> key.groupId().equals(id)); } }
             return lost;
         });
     }
@@ -230,7 +265,7 @@ public final class InMemoryGroupStore implements GroupStore {
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
                 ofGroup.values().removeIf(stored -> hasExpired(group, stored, retention));
-                if (ofGroup.isEmpty() && group.snapshot().phase() == ClassicGroupState.EMPTY) {
+                if (ofGroup.isEmpty() && group.snapshot().phase() == ClassicGroupState.EMPTY && transactions.pendingOf(id).findAny().isEmpty()) {
                     groups.remove(id);
                     offsets.remove(id);
                     deleted.add(id);
@@ -261,7 +296,7 @@ public final class InMemoryGroupStore implements GroupStore {
         return Duration.ofNanos(clock.monotonicNanos() - sinceNanos).compareTo(time) >= 0;
     }
 
-    private Set<Integer> lost(Map<Integer, Long> held) {
+    Set<Integer> lost(Map<Integer, Long> held) {
         Set<Integer> lost = new HashSet<>();
         held.forEach((number, epoch) -> {
             Slot slot = slots.get(number);
@@ -273,7 +308,7 @@ public final class InMemoryGroupStore implements GroupStore {
     }
 
     /** Runs a transaction with exclusive access to the state. */
-    private <T> CompletionStage<T> inTransaction(Supplier<T> transaction) {
+    <T> CompletionStage<T> inTransaction(Supplier<T> transaction) {
         try {
             synchronized (this) {
                 return CompletableFuture.completedFuture(transaction.get());

@@ -1,0 +1,66 @@
+package io.rowlock.broker.group.offsets;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.broker.group.store.GroupStore;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.group.queue.OnceCallback;
+import java.util.Set;
+import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.store.TransactionalOffsets;
+/** Persists the offsets of one TxnOffsetCommit request as pending. */
+public final class PendingOffsetsOperation extends StoreOperation {
+
+    private final TransactionalOffsets request;
+    private final Runnable onPersisted;
+    private final OnceCallback<OffsetCommitResult> callback;
+    private final long bytes;
+    /** Written when the store completes, before the owner reads it. */
+    private OffsetCommitResult result = OffsetCommitResult.failure(ErrorCode.INVALID_TXN_STATE);
+
+    /** @param onPersisted runs when the offsets are persisted, before the callback */
+    public PendingOffsetsOperation(String groupId, int slot, long deadlineNanos, TransactionalOffsets request, Runnable onPersisted, Consumer<OffsetCommitResult> callback) {
+        super(groupId, slot, deadlineNanos);
+        this.request = request;
+        this.onPersisted = onPersisted;
+        this.callback = new OnceCallback<>(callback);
+        this.bytes = request.offsets().stream().mapToLong(offset -> OffsetCommitOperation.OFFSET_BYTES + offset.metadata().length()).sum();
+    }
+
+    @Override
+    public int weight() {
+        return request.offsets().size();
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    protected CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+        List<PendingOffsetsOperation> operations = all(PendingOffsetsOperation.class, batch);
+        return store.transactions().addPendingOffsets(held, operations.stream().map(each -> each.request).toList())
+                .thenApply(stored -> {
+                    for (int index : stored.accepted()) {
+                        operations.get(index).result = new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics());
+                    }
+                    return stored.lostSlots();
+                });
+    }
+
+    @Override
+    public void complete(long nowNanos) {
+        if (result.error() == ErrorCode.NONE) {
+            onPersisted.run();
+        }
+        callback.accept(result);
+    }
+
+    @Override
+    public void fail(ErrorCode error) {
+        callback.accept(OffsetCommitResult.failure(error));
+    }
+}

@@ -1,0 +1,155 @@
+package io.rowlock.broker.group.store;
+
+import java.util.ArrayList;
+import java.util.concurrent.CompletionStage;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+/** The transactions of an {@link InMemoryGroupStore}, whose lock guards them. */
+final class InMemoryTransactionStore implements TransactionStore {
+
+    private final InMemoryGroupStore groups;
+    private final Map<String, TransactionSnapshot> transactions = new TreeMap<>();
+    /** Each list is in the order of acceptance, and is not empty. */
+    private final Map<OffsetKey, List<PendingOffset>> pending = new LinkedHashMap<>();
+
+    InMemoryTransactionStore(InMemoryGroupStore groups) {
+        this.groups = groups;
+    }
+
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
+        return select(each -> slots.contains(GroupSlots.of(each.transactionalId())));
+    }
+
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
+        return select(each -> each.producer().producerId() == producerId || each.producer().lastProducerId() == producerId);
+    }
+
+    private CompletionStage<List<TransactionSnapshot>> select(Predicate<TransactionSnapshot> wanted) {
+        return groups.inTransaction(() -> transactions.values().stream().filter(wanted).toList());
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> given) {
+        return groups.inTransaction(() -> {
+            given.forEach(each -> GroupWriteValidator.checkGroup(held, each.transactionalId()));
+            Set<Integer> lost = groups.lost(held);
+            for (TransactionSnapshot each : given) {
+                if (!lost.contains(GroupSlots.of(each.transactionalId()))) {
+                    put(each);
+                }
+            }
+            return lost;
+        });
+    }
+
+    private void put(TransactionSnapshot transaction) {
+        if (transaction.state() == TransactionState.DEAD) {
+            transactions.remove(transaction.transactionalId());
+            return;
+        }
+        transactions.put(transaction.transactionalId(), transaction);
+        if (transaction.state().isPrepared()) {
+            pending.values().forEach(ofKey -> resolve(ofKey, transaction));
+            pending.values().removeIf(List::isEmpty);
+        }
+    }
+
+    private void resolve(List<PendingOffset> ofKey, TransactionSnapshot decided) {
+        for (int i = 0; i < ofKey.size(); i++) {
+            if (ofKey.get(i).producerId() == decided.markerProducerId()) {
+                PendingOffset offset = ofKey.remove(i);
+                if (decided.state().isCommit() && !offset.superseded()) {
+                    groups.storeOffset(offset.commit());
+                    ofKey.subList(0, i).replaceAll(PendingOffset::supersede);
+                }
+                return;
+            }
+        }
+    }
+
+    @Override
+    public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+        return groups.inTransaction(() -> {
+            GroupWriteValidator.checkOffsets(held, requests);
+            PendingResult result = new PendingResult(groups.lost(held), new HashSet<>(), new HashSet<>());
+            for (int i = 0; i < requests.size(); i++) {
+                if (isOngoing(requests.get(i))) {
+                    add(requests.get(i), i, result);
+                }
+            }
+            return result;
+        });
+    }
+
+    private boolean isOngoing(TransactionalOffsets request) {
+        TransactionSnapshot transaction = transactions.get(request.transactionalId());
+        return transaction != null
+                && transaction.state() == TransactionState.ONGOING
+                && transaction.producer().isCurrent(request.producerId(), request.epoch())
+                && transaction.number() == request.number();
+    }
+
+    private void add(TransactionalOffsets request, int index, PendingResult result) {
+        for (OffsetCommit commit : request.offsets()) {
+            if (!result.lostSlots().contains(GroupSlots.of(commit.key().groupId()))) {
+                result.accepted().add(index);
+                if (!add(new PendingOffset(request.producerId(), commit, false))) {
+                    result.missingTopics().add(commit.key().topicId());
+                }
+            }
+        }
+    }
+
+    /** Returns false if there is no such topic. */
+    private boolean add(PendingOffset offset) {
+        OffsetKey key = offset.commit().key();
+        groups.createIfAbsent(key.groupId());
+        if (!groups.hasTopic(key.topicId())) {
+            return false;
+        }
+        List<PendingOffset> ofKey = pending.computeIfAbsent(key, absent -> new ArrayList<>());
+        ofKey.removeIf(earlier -> earlier.producerId() == offset.producerId());
+        ofKey.add(offset);
+        return true;
+    }
+
+    // The group store calls these with its lock held.
+
+    /** Records a commit outside of any transaction. */
+    void onCommitted(OffsetKey key) {
+        List<PendingOffset> ofKey = pending.get(key);
+        if (ofKey != null) {
+            ofKey.replaceAll(PendingOffset::supersede);
+        }
+    }
+
+    void deletePending(Predicate<OffsetKey> which) {
+        pending.keySet().removeIf(which);
+    }
+
+    /** The pending offsets of existing topics. */
+    Stream<PendingOffset> pending() {
+        return pending.values().stream().flatMap(List::stream).filter(offset -> groups.hasTopic(offset.commit().key().topicId()));
+    }
+
+    Stream<OffsetCommit> pendingOf(String groupId) {
+        return pending().map(PendingOffset::commit).filter(commit -> commit.key().groupId().equals(groupId));
+    }
+
+    List<TransactionSnapshot> all() {
+        return List.copyOf(transactions.values());
+    }
+
+    void restore(List<TransactionSnapshot> stored, List<PendingOffset> offsets) {
+        stored.forEach(this::put);
+        offsets.forEach(this::add);
+    }
+}

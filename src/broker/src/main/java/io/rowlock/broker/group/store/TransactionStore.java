@@ -1,0 +1,43 @@
+package io.rowlock.broker.group.store;
+
+import java.util.concurrent.CompletionStage;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+/**
+ * Persists transactional ids and their pending offsets. An id belongs to the same slot as a group of that name. The
+ * rules of {@link GroupStore} for fencing, threads and failures apply.
+ */
+public interface TransactionStore {
+
+    /** Loads all transactional ids of the slots. */
+    CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots);
+
+    /** Returns the ids whose current or last producer id is {@code producerId}, whichever node coordinates them. */
+    CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId);
+
+    /**
+     * Inserts, replaces or deletes each id. The list must not contain an id twice. A decision takes effect on the
+     * pending offsets atomically: an abort drops them, and a commit turns them into committed offsets. A pending offset
+     * never replaces an offset that was accepted after it.
+     */
+    CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions);
+
+    /**
+     * Persists pending offsets, if their transaction is ongoing with that producer id, epoch and number. They prevent
+     * the expiry of their group, and are deleted with their group, topic or committed offset. An unknown group is
+     * created.
+     *
+     * @param held the slots of the groups, not those of the transactional ids
+     */
+    CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests);
+
+    /**
+     * The result of {@link #addPendingOffsets}.
+     *
+     * @param accepted the indexes of the requests whose slot was held and whose transaction was ongoing
+     * @param missingTopics ids of topics that do not exist; only their offsets were skipped
+     */
+    record PendingResult(Set<Integer> lostSlots, Set<Integer> accepted, Set<UUID> missingTopics) {}
+}

@@ -1,0 +1,61 @@
+package io.rowlock.node.group;
+
+import io.agroal.api.AgroalDataSource;
+import java.util.concurrent.CompletionStage;
+import java.sql.Connection;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.GroupWriteValidator;
+import java.util.List;
+import java.util.Map;
+import java.sql.SQLException;
+import java.util.Set;
+import io.rowlock.node.metadata.StoreThreads;
+import io.rowlock.node.metadata.Transaction;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
+
+/** The {@link TransactionStore} in PostgreSQL, on the connections and threads of {@link PostgresGroupStore}. */
+record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, StoreThreads others) implements TransactionStore {
+
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
+        return others.call(() -> statement(connection -> TransactionRows.load(connection, slots)));
+    }
+
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
+        return others.call(() -> statement(connection -> TransactionRows.findByProducerId(connection, producerId)));
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions) {
+        return writer.callOnce(() -> {
+            transactions.forEach(each -> GroupWriteValidator.checkGroup(held, each.transactionalId()));
+            if (transactions.stream().noneMatch(each -> each.state().isPrepared())) {
+                return statement(connection -> TransactionRows.write(connection, held, transactions));
+            }
+            return Transaction.run(source, connection -> {
+                Set<Integer> lost = TransactionRows.write(connection, held, transactions);
+                PendingOffsetRows.resolve(connection, transactions.stream()
+                        .filter(each -> each.state().isPrepared() && !lost.contains(GroupSlots.of(each.transactionalId()))).toList());
+                return lost;
+            });
+        });
+    }
+
+    @Override
+    public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+        return writer.callOnce(() -> {
+            GroupWriteValidator.checkOffsets(held, requests);
+            return statement(connection -> PendingOffsetRows.add(connection, held, requests));
+        });
+    }
+
+    /** Runs {@code work} in auto-commit mode. */
+    private <T> T statement(Transaction.Work<T> work) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            return work.on(connection);
+        }
+    }
+}

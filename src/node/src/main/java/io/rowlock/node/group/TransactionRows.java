@@ -1,0 +1,144 @@
+package io.rowlock.node.group;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.sql.Connection;
+import java.util.function.Function;
+import io.rowlock.broker.group.store.GroupSlots;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.PartitionId;
+import java.sql.PreparedStatement;
+import io.rowlock.broker.group.store.ProducerEpochs;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Set;
+import io.rowlock.broker.group.store.StoredText;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionState;
+import java.util.UUID;
+/** The SQL that loads, writes and deletes transactional ids. */
+final class TransactionRows {
+
+    private static final String COLUMNS = """
+            transactional_id, slot, base_slot_epoch, producer_id, producer_epoch, last_producer_id, last_producer_epoch,
+            timeout_ms, state, transaction_number, epoch_bumped, topic_ids, partition_indexes, started_at_ms, updated_at_ms
+            """;
+
+    private static final String SELECT = "SELECT " + COLUMNS + "FROM rowlock.producer_transaction WHERE ";
+
+    /** The partitions arrive as array literals, because {@code unnest} cannot return arrays. */
+    private static final String WRITE = SlotRows.OWNED + """
+            , given AS MATERIALIZED (
+                SELECT t.*
+                FROM unnest(
+                    ?::text[], ?::smallint[], ?::bigint[], ?::bigint[], ?::smallint[], ?::bigint[], ?::smallint[], ?::integer[],
+                    ?::text[], ?::bigint[], ?::integer[], ?::text[], ?::text[], ?::bigint[], ?::bigint[])
+                AS t (""" + COLUMNS + """
+                )
+                JOIN owned USING (slot)
+            ), expired AS (
+                DELETE FROM rowlock.producer_transaction
+                WHERE transactional_id = ANY (ARRAY(SELECT transactional_id FROM given WHERE state = 'Dead'))
+            ), written AS (
+                INSERT INTO rowlock.producer_transaction (""" + COLUMNS + """
+                )
+                SELECT
+                    transactional_id, slot, base_slot_epoch, producer_id, producer_epoch, last_producer_id, last_producer_epoch,
+                    timeout_ms, state, transaction_number, epoch_bumped = 1, topic_ids::uuid[], partition_indexes::integer[],
+                    started_at_ms, updated_at_ms
+                FROM given
+                WHERE state <> 'Dead'
+                ORDER BY transactional_id
+                ON CONFLICT (transactional_id) DO UPDATE
+                SET base_slot_epoch = excluded.base_slot_epoch,
+                    producer_id = excluded.producer_id,
+                    producer_epoch = excluded.producer_epoch,
+                    last_producer_id = excluded.last_producer_id,
+                    last_producer_epoch = excluded.last_producer_epoch,
+                    timeout_ms = excluded.timeout_ms,
+                    state = excluded.state,
+                    transaction_number = excluded.transaction_number,
+                    epoch_bumped = excluded.epoch_bumped,
+                    topic_ids = excluded.topic_ids,
+                    partition_indexes = excluded.partition_indexes,
+                    started_at_ms = excluded.started_at_ms,
+                    updated_at_ms = excluded.updated_at_ms
+            )
+            SELECT slot FROM owned
+            """;
+
+    private TransactionRows() {}
+
+    /** Each slot has its own statement, so that a large takeover stays within the statement timeout. */
+    static List<TransactionSnapshot> load(Connection connection, Set<Integer> slots) throws SQLException {
+        List<TransactionSnapshot> found = new ArrayList<>();
+        for (int slot : slots) {
+            found.addAll(select(connection, "slot = ?", slot));
+        }
+        return found;
+    }
+
+    static List<TransactionSnapshot> findByProducerId(Connection connection, long producerId) throws SQLException {
+        return select(connection, "? IN (producer_id, last_producer_id)", producerId);
+    }
+
+    private static List<TransactionSnapshot> select(Connection connection, String condition, long value) throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement(SELECT + condition)) {
+            select.setLong(1, value);
+            List<TransactionSnapshot> found = new ArrayList<>();
+            try (ResultSet rows = select.executeQuery()) {
+                while (rows.next()) {
+                    found.add(transaction(rows));
+                }
+            }
+            return found;
+        }
+    }
+
+    private static TransactionSnapshot transaction(ResultSet row) throws SQLException {
+        String id = StoredText.decodeGroupId(row.getString("transactional_id"));
+        TransactionState state = TransactionState.named(row.getString("state"));
+        if (state == null) {
+            throw new SQLException("Transactional id '" + id + "' has the unknown state '" + row.getString("state")
+                    + "' in rowlock.producer_transaction. Upgrade this node.");
+        }
+        UUID[] topics = (UUID[]) row.getArray("topic_ids").getArray();
+        Integer[] indexes = (Integer[]) row.getArray("partition_indexes").getArray();
+        Set<PartitionId> partitions = new LinkedHashSet<>();
+        for (int i = 0; i < topics.length; i++) {
+            partitions.add(new PartitionId(topics[i], indexes[i]));
+        }
+        return new TransactionSnapshot(id, row.getLong("base_slot_epoch"),
+                new ProducerEpochs(row.getLong("producer_id"), row.getShort("producer_epoch"), row.getLong("last_producer_id"), row.getShort("last_producer_epoch")),
+                row.getInt("timeout_ms"), state, row.getLong("transaction_number"), row.getBoolean("epoch_bumped"), partitions, row.getLong("started_at_ms"), row.getLong("updated_at_ms"));
+    }
+
+    /** Writes and thereby locks the rows. Returns the lost slots. */
+    static Set<Integer> write(Connection connection, Map<Integer, Long> held, List<TransactionSnapshot> rows) throws SQLException {
+        try (PreparedStatement write = connection.prepareStatement(WRITE)) {
+            SlotRows.bind(write, held,
+                    UnnestColumns.groupIds(rows, TransactionSnapshot::transactionalId),
+                    UnnestColumns.shorts(rows, row -> GroupSlots.of(row.transactionalId())),
+                    UnnestColumns.longs(rows, TransactionSnapshot::baseSlotEpoch),
+                    UnnestColumns.longs(rows, row -> row.producer().producerId()),
+                    UnnestColumns.shorts(rows, row -> row.producer().epoch()),
+                    UnnestColumns.longs(rows, row -> row.producer().lastProducerId()),
+                    UnnestColumns.shorts(rows, row -> row.producer().lastEpoch()),
+                    UnnestColumns.ints(rows, TransactionSnapshot::timeoutMs),
+                    UnnestColumns.texts(rows, row -> row.state().displayName()),
+                    UnnestColumns.longs(rows, TransactionSnapshot::number),
+                    UnnestColumns.ints(rows, row -> row.epochBumped() ? 1 : 0),
+                    UnnestColumns.texts(rows, row -> arrayLiteral(row, PartitionId::topicId)),
+                    UnnestColumns.texts(rows, row -> arrayLiteral(row, PartitionId::index)),
+                    UnnestColumns.longs(rows, TransactionSnapshot::startedAtMs),
+                    UnnestColumns.longs(rows, TransactionSnapshot::updatedAtMs));
+            return SlotRows.executeAndGetLost(write, held);
+        }
+    }
+
+    private static String arrayLiteral(TransactionSnapshot row, Function<PartitionId, Object> field) {
+        return row.partitions().stream().map(field).map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
+    }
+}
