@@ -36,6 +36,11 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-log</artifactId>
     </dependency>
+    <!-- Matches the regular expressions of clients in linear time, with the same syntax as Kafka. -->
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
     <!-- Only OAUTHBEARER needs it. The node includes it; the embedded broker does not. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

@@ -14,9 +14,6 @@ import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicConfigs;
-import io.rowlock.broker.group.CoordinatorSettings;
-import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.slot.MetadataCoordinatorCluster;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
@@ -68,12 +65,10 @@ import org.jspecify.annotations.Nullable;
 public final class Broker {
 
     private static final int BACKLOG = 1024;
-    /** Each peer has 1 connection, or 2 until a broken one is detected. */
+    /** Each peer has 1 connection per API, or 2 until a broken one is detected. */
     private static final int PEER_CONNECTIONS_MAX = 1000;
     /** The memory for requests from peers, separate from that for clients. */
     private static final long PEER_REQUEST_BYTES = 64 << 20;
-    /** Each shard has at most 1 store call in flight. More shards would only make the batches smaller. */
-    private static final int GROUP_SHARDS_MAX = 4;
     /** Fetch sessions may use a quarter of the heap. */
     private static final int FETCH_SESSION_HEAP_DIVISOR = 4;
     /** Limits log lines about client errors, so that they cannot fill the log. */
@@ -136,7 +131,7 @@ public final class Broker {
     private final MetadataCache metadata;
     private final DynamicBrokerSettings liveSettings;
     private final PartitionServices partitionServices;
-    private final GroupCoordinator groups;
+    private final Coordinators coordinators;
     private final ConnectionResources connections;
     private final ConnectionResources peerConnections;
     private final long fetchSessionBytesMax;
@@ -215,15 +210,8 @@ public final class Broker {
                 threads.jwksFetches());
         this.description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
-        this.groups = new GroupCoordinator(
-                config.nodeId(),
-                CoordinatorSettings.of(settings),
-                stores.groups(),
-                threads.owners()
-                        .subList(0, Math.min(GROUP_SHARDS_MAX, threads.owners().size())),
-                ports.clock(),
-                ports.scheduler(),
-                ports.random());
+        this.coordinators = new Coordinators(
+                config, ports, stores, threads, metadata, partitionServices.partitions(), peerRequests);
         this.connections = new ConnectionResources(
                 ConnectionLimits.defaults()
                         .withFrameBytesMax(settings.socketRequestMaxBytes())
@@ -350,7 +338,7 @@ public final class Broker {
     }
 
     /**
-     * Starts the group coordinator.
+     * Starts the group and transaction coordinators.
      *
      * @param brokerEpoch supplies the current broker epoch, on any thread
      * @param mayFence whether this node may currently take over from a node with an expired lease; called on any
@@ -359,14 +347,7 @@ public final class Broker {
      *     error
      */
     public CompletionStage<Void> startGroups(LongSupplier brokerEpoch, BooleanSupplier mayFence) {
-        CompletionStage<Void> loaded = groups.start(new MetadataCoordinatorCluster(
-                config.nodeId(), metadata::image, brokerEpoch, mayFence, this::mayBeFenced));
-        metadata.addListener((previous, next, delta) -> {
-            if (!delta.nodes().isEmpty()) {
-                groups.onNodesChanged();
-            }
-        });
-        return loaded;
+        return coordinators.start(brokerEpoch, mayFence, this::mayBeFenced);
     }
 
     /** Whether this node's replica of the partition is offline. */
@@ -394,11 +375,11 @@ public final class Broker {
     }
 
     /**
-     * Stops the group coordinator, and completes when every accepted operation is persisted or rejected. Call it while
+     * Stops both coordinators, and completes when every accepted operation is persisted or rejected. Call it while
      * the listeners still serve, so that members that wait in a rebalance receive a response.
      */
     public CompletionStage<Void> stopGroups() {
-        return groups.stop();
+        return coordinators.stop();
     }
 
     /** A listener for clients, not started yet. */
@@ -463,7 +444,7 @@ public final class Broker {
     public void read(MetricSink sink) {
         metrics.read(sink, connections.budget());
         partitionServices.read(sink);
-        groups.read(sink);
+        coordinators.groups().read(sink);
         quotas.readThrottles(
                 (key, count) -> sink.value(BrokerMetrics.QUOTA_THROTTLES, count.longValue(), key.keyName()));
         sink.value(BrokerMetrics.SUPER_USERS_ONLY, RestoreLock.isLocked(metadata.image()) ? 1 : 0);
@@ -486,7 +467,7 @@ public final class Broker {
                         threads,
                         liveSettings,
                         partitionServices,
-                        groups,
+                        coordinators,
                         peerRequests,
                         metadata::image,
                         this::shouldDisconnectClients,
@@ -505,7 +486,7 @@ public final class Broker {
         if (tasks != null) {
             tasks.stop();
         }
-        groups.close();
+        coordinators.groups().close();
         peerRequests.close();
         ReplicaFetcherManager following = replication;
         if (following != null) {

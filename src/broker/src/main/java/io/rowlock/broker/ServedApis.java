@@ -4,13 +4,11 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.DisconnectWhenIsolated;
-import io.rowlock.broker.api.InitProducerIdHandler;
 import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
 import io.rowlock.broker.api.PeerServiceHandler;
-import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.acl.AclApis;
 import io.rowlock.broker.api.audit.AdminChanges;
 import io.rowlock.broker.api.audit.ChangeAudit;
@@ -74,7 +72,6 @@ import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
-import io.rowlock.broker.partition.transaction.TransactionVerifier;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.replication.ReplicationThrottle;
 import io.rowlock.broker.security.acl.Authorizer;
@@ -83,9 +80,7 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
-import io.rowlock.protocol.ErrorCode;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -101,7 +96,7 @@ final class ServedApis {
     private final DynamicBrokerSettings liveSettings;
     private final PartitionServices partitionServices;
     private final ReplicaManager partitions;
-    private final GroupCoordinator groups;
+    private final Coordinators coordinators;
     private final PeerRequests peerRequests;
     private final Supplier<MetadataImage> image;
     private final BooleanSupplier shouldDisconnectClients;
@@ -123,7 +118,7 @@ final class ServedApis {
             BrokerThreads threads,
             DynamicBrokerSettings liveSettings,
             PartitionServices partitionServices,
-            GroupCoordinator groups,
+            Coordinators coordinators,
             PeerRequests peerRequests,
             Supplier<MetadataImage> image,
             BooleanSupplier shouldDisconnectClients,
@@ -137,7 +132,7 @@ final class ServedApis {
         this.liveSettings = liveSettings;
         this.partitionServices = partitionServices;
         this.partitions = partitionServices.partitions();
-        this.groups = groups;
+        this.coordinators = coordinators;
         this.peerRequests = peerRequests;
         this.image = image;
         this.shouldDisconnectClients = shouldDisconnectClients;
@@ -159,6 +154,7 @@ final class ServedApis {
                 .services()
                 .forEach((key, service) -> apis.serve(
                         key, AuthorizationRule.peersOnly(), new PeerServiceHandler(service), ListenerKind.PEER));
+        coordinators.transactionApis().register(apis);
         SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
         QuotaApis.register(apis, image, stores.metadata(), new MetadataUpdates(this::applied));
         return apis.build(clusterId, config.nodeId(), image, authorizer);
@@ -195,8 +191,7 @@ final class ServedApis {
                 ports.clock(),
                 validationPool,
                 settings.validatesEveryRecord(),
-                (id, producerId, epoch, partition, add) -> CompletableFuture.completedFuture(
-                        new TransactionVerifier.Result(ErrorCode.INVALID_TXN_STATE, -1)));
+                coordinators.transactions());
         serveClientApi(
                 ApiKey.PRODUCE,
                 RecordAuthorization.produce(image),
@@ -224,10 +219,6 @@ final class ServedApis {
                 RecordAuthorization.deleteRecords(),
                 AdminChanges::deleteRecords,
                 new DeleteRecordsHandler(partitions, partitionServices.logStarts()));
-        serveClientApi(
-                ApiKey.INIT_PRODUCER_ID,
-                RecordAuthorization.initProducerId(),
-                new InitProducerIdHandler(new ProducerIdAllocator(stores.metadata())));
         serveClientApi(
                 ApiKey.OFFSET_FOR_LEADER_EPOCH,
                 RecordAuthorization.offsetForLeaderEpoch(),
@@ -318,6 +309,7 @@ final class ServedApis {
     }
 
     private void serveGroups() {
+        GroupCoordinator groups = coordinators.groups();
         int metadataMax = config.settings().groups().offsetMetadataMax();
         serveDiscoveryApi(
                 ApiKey.FIND_COORDINATOR,

@@ -136,11 +136,7 @@ final class BrokerRuntime implements AutoCloseable {
                 new Broker.Config(NODE_ID, Durability.ASYNC, 0, settings, EVENT_LOOPS),
                 new Broker.Ports(clock, scheduler, random, new NoLogLevels()),
                 new RunningBroker.Dependencies(
-                        vertx,
-                        directory,
-                        new Broker.Stores(store, storage.groups(store), store),
-                        membership,
-                        metadata),
+                        vertx, directory, new Broker.Stores(store, storage.groups(store), store), membership, metadata),
                 List.of(),
                 listeners());
         parts.add(broker::stop);

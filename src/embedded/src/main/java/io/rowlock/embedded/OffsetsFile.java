@@ -1,21 +1,21 @@
 package io.rowlock.embedded;
 
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.ports.Disk;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.io.DataOutputStream;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import java.util.LinkedHashSet;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.group.store.PendingOffset;
 import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.ports.Disk;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 
 /**
  * Stores committed offsets and transactions in one file, so that a decision and its offsets are atomic. The transactions
@@ -32,13 +32,13 @@ final class OffsetsFile {
         this.file = new SnapshotFile(disk, root.resolve(NAME));
     }
 
-
     InMemoryGroupStore.Contents read() throws IOException {
         return file.read(new InMemoryGroupStore.Contents(List.of(), List.of(), List.of(), 0), in -> {
             List<OffsetCommit> offsets = list(in, OffsetsFile::offset);
             return in.available() == 0
                     ? new InMemoryGroupStore.Contents(offsets, List.of(), List.of(), 0)
-                    : new InMemoryGroupStore.Contents(offsets, list(in, OffsetsFile::transaction), list(in, OffsetsFile::pending), in.readLong());
+                    : new InMemoryGroupStore.Contents(
+                            offsets, list(in, OffsetsFile::transaction), list(in, OffsetsFile::pending), in.readLong());
         });
     }
 
@@ -60,9 +60,17 @@ final class OffsetsFile {
     }
 
     private static TransactionSnapshot transaction(DataInputStream in) throws IOException {
-        return new TransactionSnapshot(in.readUTF(), in.readLong(), new ProducerEpochs(in.readLong(), in.readShort(), in.readLong(), in.readShort()),
-                in.readInt(), state(in.readUTF()), in.readLong(), in.readBoolean(),
-                new LinkedHashSet<>(list(in, each -> new PartitionId(SnapshotFile.readId(each), each.readInt()))), in.readLong(), in.readLong());
+        return new TransactionSnapshot(
+                in.readUTF(),
+                in.readLong(),
+                new ProducerEpochs(in.readLong(), in.readShort(), in.readLong(), in.readShort()),
+                in.readInt(),
+                state(in.readUTF()),
+                in.readLong(),
+                in.readBoolean(),
+                new LinkedHashSet<>(list(in, each -> new PartitionId(SnapshotFile.readId(each), each.readInt()))),
+                in.readLong(),
+                in.readLong());
     }
 
     private static TransactionState state(String name) throws IOException {

@@ -2,7 +2,6 @@ package io.rowlock.embedded;
 
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
@@ -10,21 +9,17 @@ import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.function.Supplier;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionStore;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * An in-memory group store that writes offsets and transactions to a file before it acknowledges them. Members are not
@@ -83,7 +78,8 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
     }
 
     @Override
-    public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+    public CompletionStage<PendingResult> addPendingOffsets(
+            Map<Integer, Long> held, List<TransactionalOffsets> requests) {
         return persisting(() -> memory.transactions().addPendingOffsets(held, requests));
     }
 

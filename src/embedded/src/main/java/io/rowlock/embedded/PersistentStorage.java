@@ -2,7 +2,6 @@ package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
@@ -79,6 +78,6 @@ final class PersistentStorage implements Storage {
 
     @Override
     public GroupStore groups(InMemoryMetadataStore cluster) throws IOException {
-return new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile);
+        return new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile);
     }
 }

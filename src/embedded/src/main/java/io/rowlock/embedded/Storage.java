@@ -1,7 +1,6 @@
 package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.MetadataCache;
-import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.log.directory.LogDirectory;

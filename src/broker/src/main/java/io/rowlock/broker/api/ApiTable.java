@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApiTable {
     /** Inter-broker APIs, which client listeners must never serve. */
     private static final Set<ApiKey> INTER_BROKER_APIS = Set.of(
-            ApiKey.WRITE_TXN_MARKERS,
             ApiKey.INITIALIZE_SHARE_GROUP_STATE,
             ApiKey.READ_SHARE_GROUP_STATE,
             ApiKey.WRITE_SHARE_GROUP_STATE,

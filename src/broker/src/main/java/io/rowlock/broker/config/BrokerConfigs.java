@@ -295,6 +295,7 @@ public final class BrokerConfigs {
         all.addAll(LeadershipConfigs.ALL);
         all.addAll(ReplicationConfigs.ALL);
         all.addAll(SaslConfigs.ALL);
+        all.addAll(TransactionConfigs.ALL);
         for (Setting topicSetting : TopicConfigs.all()) {
             List<BrokerName> names = topicSetting.brokerNames();
             for (BrokerName name : names) {

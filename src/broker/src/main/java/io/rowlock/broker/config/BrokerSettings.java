@@ -363,6 +363,10 @@ public final class BrokerSettings {
         return SaslConfigs.read(this::valueOrNull);
     }
 
+    public TransactionSettings transactions() {
+        return TransactionConfigs.read(this::intOf);
+    }
+
     public ThrottleValues throttle() {
         return throttle;
     }

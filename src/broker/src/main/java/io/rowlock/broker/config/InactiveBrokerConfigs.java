@@ -47,11 +47,8 @@ final class InactiveBrokerConfigs {
             "replication.quota.",
             "share.",
             "transaction.abort.",
-            "transaction.max.",
             "transaction.partition.",
-            "transaction.remove.",
-            "transaction.state.log.",
-            "transactional.");
+            "transaction.state.log.");
 
     /** Kafka's default lists protocols that Rowlock does not serve, so DescribeConfigs must not report it. */
     private static final String REBALANCE_PROTOCOLS = "group.coordinator.rebalance.protocols";

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 final class UnsupportedConfigs {
 
     private static final String NO_TIERS = "there is no tiered storage";
-    private static final String NO_TRANSACTIONS = "there are no transactions in this version";
     private static final String NO_GROUPS = "this version supports only classic groups";
     private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
     private static final String NO_CONTROLLER =
@@ -69,7 +68,14 @@ final class UnsupportedConfigs {
         each(reasons, "Kerberos is not supported", "sasl.kerberos.");
         each(reasons, "ACLs decide the rights, not a token's scope", "sasl.oauthbearer.scope.claim.name");
         each(reasons, "nodes load no JAAS modules or callback handlers, and do not log in with SASL", "sasl.");
-        each(reasons, NO_TRANSACTIONS, "transaction.", "transactional.", "add.partitions.to.txn.");
+        each(reasons, "transactions are stored in PostgreSQL", "transaction.state.log.");
+        each(reasons, "a transaction is aborted as soon as it times out", "transaction.abort.");
+        each(reasons, "leaders always verify transactional writes", "transaction.partition.");
+        each(reasons, "two-phase commit (KIP-939) is not supported", "transaction.two.phase.");
+        each(
+                reasons,
+                "the coordinator holds a request until the previous transaction is complete",
+                "add.partitions.to.txn.");
         each(
                 reasons,
                 NO_GROUPS,

@@ -16,6 +16,7 @@ import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.Clock;
@@ -25,10 +26,8 @@ import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -38,7 +37,6 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * Coordinates the groups in the slots that this node holds. A response reflects only persisted state, unless its method
@@ -91,14 +89,18 @@ public final class GroupCoordinator {
             OperationQueue.Limits limits) {
         List<GroupShard> parts = new ArrayList<>();
         this.nodeId = nodeId;
-slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), nodeId);
-for (int i = 0; i < owners.size(); i++) { parts.add(new GroupShard(store, owners.get(i), ports, settings, limits, slotManager, i, owners.size())); }
-shards = List.copyOf(parts);
-shards.forEach(slotManager::add);
-}
+        slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), nodeId);
+        for (int i = 0; i < owners.size(); i++) {
+            parts.add(new GroupShard(store, owners.get(i), ports, settings, limits, slotManager, i, owners.size()));
+        }
+        shards = List.copyOf(parts);
+        shards.forEach(slotManager::add);
+    }
 
-/** The manager of this node's slots, which other coordinators share. {@link #start} and {@link #stop} control it. */
-public SlotManager slotManager() { return slotManager; }
+    /** The manager of this node's slots, which other coordinators share. {@link #start} and {@link #stop} control it. */
+    public SlotManager slotManager() {
+        return slotManager;
+    }
 
     private GroupShard shard(int slot) {
         return shards.get(slot % shards.size());
@@ -272,13 +274,18 @@ public SlotManager slotManager() { return slotManager; }
      * Like {@link #commit}, but the offsets stay pending until their transaction is decided. Fails with
      * INVALID_TXN_STATE if the transaction is no longer ongoing.
      */
-public void commitInTransaction(String groupId, MemberClaim claim, TransactionalOffsets offsets, Executor host, Consumer<OffsetCommitResult> callback) {
- int slot = GroupSlots.of(groupId);
- GroupShard shard = shard(slot);
- shard.owner().execute(() -> shard.commitInTransaction(groupId, slot, claim, offsets, callback), host);
-}
+    public void commitInTransaction(
+            String groupId,
+            MemberClaim claim,
+            TransactionalOffsets offsets,
+            Executor host,
+            Consumer<OffsetCommitResult> callback) {
+        int slot = GroupSlots.of(groupId);
+        GroupShard shard = shard(slot);
+        shard.owner().execute(() -> shard.commitInTransaction(groupId, slot, claim, offsets, callback), host);
+    }
 
-/** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
+    /** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
     public void fetch(CommittedOffsetQuery query, Executor host, Consumer<OffsetFetchResult> callback) {
         int slot = GroupSlots.of(query.groupId());
         GroupShard shard = shard(slot);

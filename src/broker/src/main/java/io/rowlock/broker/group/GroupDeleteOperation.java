@@ -41,8 +41,7 @@ final class GroupDeleteOperation extends StoreOperation {
     protected CompletionStage<Set<Integer>> send(
             GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
         all(GroupDeleteOperation.class, batch).forEach(deletion -> deletion.sent = true);
-        return store.deleteGroups(
-                held, batch.stream().map(StoreOperation::key).collect(Collectors.toSet()));
+        return store.deleteGroups(held, batch.stream().map(StoreOperation::key).collect(Collectors.toSet()));
     }
 
     @Override

@@ -1,36 +1,29 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.classic.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
 import io.rowlock.broker.group.offsets.TopicOffsetKeys;
 import io.rowlock.broker.group.queue.OperationQueue;
-import io.rowlock.broker.group.slot.ShardSlots;
+import io.rowlock.broker.group.slot.CoordinatorShard;
 import io.rowlock.broker.group.slot.SlotManager;
 import io.rowlock.broker.group.slot.SlotState;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.SlotGrant;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.group.slot.CoordinatorShard;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * A fixed subset of the slots, whose groups one owner loads and serves. Confined to that owner, except for the methods
@@ -62,8 +55,11 @@ final class GroupShard extends CoordinatorShard<GroupSnapshot> {
             OwnerExecutor owner,
             Ports ports,
             CoordinatorSettings settings,
-            OperationQueue.Limits limits, SlotManager manager, int index, int count) {
-super(owner, manager, index, count);
+            OperationQueue.Limits limits,
+            SlotManager manager,
+            int index,
+            int count) {
+        super(owner, manager, index, count);
         this.store = store;
         this.ports = ports;
         this.settings = settings;
@@ -75,12 +71,10 @@ super(owner, manager, index, count);
         this.expiry = new OffsetExpiryTask(owner, ports.scheduler(), settings, slots, groups, queue);
     }
 
-
     /** Thread-safe. */
     long rebalances() {
         return groups.rebalances();
     }
-
 
     // Requests
 
@@ -179,12 +173,21 @@ super(owner, manager, index, count);
         }
     }
 
-    void commitInTransaction(String groupId, int slot, MemberClaim claim, TransactionalOffsets commits, Consumer<OffsetCommitResult> callback) {
- ErrorCode rejection = checkAvailable(groupId, slot);
- if (rejection == ErrorCode.NONE) { offsets.commitInTransaction(groupId, slot, claim, commits, callback); } else { callback.accept(OffsetCommitResult.failure(rejection)); }
-}
+    void commitInTransaction(
+            String groupId,
+            int slot,
+            MemberClaim claim,
+            TransactionalOffsets commits,
+            Consumer<OffsetCommitResult> callback) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection == ErrorCode.NONE) {
+            offsets.commitInTransaction(groupId, slot, claim, commits, callback);
+        } else {
+            callback.accept(OffsetCommitResult.failure(rejection));
+        }
+    }
 
-void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
+    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
         ErrorCode rejection = checkAvailable(query.groupId(), slot);
         if (rejection == ErrorCode.NONE) {
             offsets.fetch(query, slot, callback);
@@ -213,20 +216,30 @@ void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> cal
 
     // Slots
 
-@Override
-protected OperationQueue queue() { return queue; }
+    @Override
+    protected OperationQueue queue() {
+        return queue;
+    }
 
-@Override
-protected CompletionStage<List<GroupSnapshot>> read(Set<Integer> toLoad) { return store.loadGroups(toLoad); }
+    @Override
+    protected CompletionStage<List<GroupSnapshot>> read(Set<Integer> toLoad) {
+        return store.loadGroups(toLoad);
+    }
 
-@Override
-protected String keyOf(GroupSnapshot group) { return group.groupId(); }
+    @Override
+    protected String keyOf(GroupSnapshot group) {
+        return group.groupId();
+    }
 
-@Override
-protected void restore(GroupSnapshot group) { pendingReload.restore(group); }
+    @Override
+    protected void restore(GroupSnapshot group) {
+        pendingReload.restore(group);
+    }
 
-@Override
-protected void unload(Set<Integer> lost) { groups.unload(lost, ErrorCode.NOT_COORDINATOR); }
+    @Override
+    protected void unload(Set<Integer> lost) {
+        groups.unload(lost, ErrorCode.NOT_COORDINATOR);
+    }
 
     // From start to stop
 

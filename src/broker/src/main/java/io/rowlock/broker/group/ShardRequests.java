@@ -8,6 +8,7 @@ import io.rowlock.broker.group.offsets.OffsetDeleteOperation;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchOperation;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.offsets.PendingOffsetsOperation;
 import io.rowlock.broker.group.offsets.TopicOffsetKeys;
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.queue.StoreOperation;
@@ -15,6 +16,7 @@ import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
@@ -25,8 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.group.offsets.PendingOffsetsOperation;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /**
  * Offset commit, fetch and delete, and group deletion. Each waits for the store with a timeout. Confined to the owner.
@@ -81,16 +81,26 @@ final class ShardRequests {
         }
     }
 
-    void commitInTransaction(String groupId, int slot, MemberClaim claim, TransactionalOffsets offsets, Consumer<OffsetCommitResult> callback) {
- GroupEntry entry = groups.find(groupId);
- ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkTransactionalCommit(claim);
- if (error != ErrorCode.NONE) { callback.accept(OffsetCommitResult.failure(error)); return; }
- Runnable persisted = () -> groups.markPersisted(groupId);
- offer(new PendingOffsetsOperation(groupId, slot, deadline(), offsets, persisted, callback));
- if (entry != null) { entry.touch(queue.accepted()); }
-}
+    void commitInTransaction(
+            String groupId,
+            int slot,
+            MemberClaim claim,
+            TransactionalOffsets offsets,
+            Consumer<OffsetCommitResult> callback) {
+        GroupEntry entry = groups.find(groupId);
+        ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkTransactionalCommit(claim);
+        if (error != ErrorCode.NONE) {
+            callback.accept(OffsetCommitResult.failure(error));
+            return;
+        }
+        Runnable persisted = () -> groups.markPersisted(groupId);
+        offer(new PendingOffsetsOperation(groupId, slot, deadline(), offsets, persisted, callback));
+        if (entry != null) {
+            entry.touch(queue.accepted());
+        }
+    }
 
-/** An unknown group accepts commits only from non-members. */
+    /** An unknown group accepts commits only from non-members. */
     private static ErrorCode checkNonMember(MemberClaim claim) {
         return claim.generation() < 0 ? ErrorCode.NONE : ErrorCode.GROUP_ID_NOT_FOUND;
     }

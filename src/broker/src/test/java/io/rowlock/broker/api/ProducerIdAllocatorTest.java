@@ -2,11 +2,13 @@ package io.rowlock.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.api.transaction.InitProducerIdHandler;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.ForwardingStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.transaction.TransactionResult;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.InitProducerIdRequest;
@@ -26,7 +28,9 @@ class ProducerIdAllocatorTest {
 
     private final ManualTime time = new ManualTime();
     private final Store store = new Store(new InMemoryMetadataStore(time, new SystemRandom()));
-    private final InitProducerIdHandler handler = new InitProducerIdHandler(new ProducerIdAllocator(store));
+    private final InitProducerIdHandler handler = new InitProducerIdHandler(
+            new ProducerIdAllocator(store),
+            (id, command, host, callback) -> callback.accept(TransactionResult.failure(ErrorCode.UNSUPPORTED_VERSION)));
     private final TestContext context = new TestContext((short) 5, "client", time);
 
     /** Gives blocks when the test says so, or not at all. */

@@ -10,6 +10,9 @@ import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionStore;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /** Wraps a real store in a connection that injects faults. */
 final class FaultyGroupStore implements GroupStore {
@@ -252,21 +252,31 @@ final class FaultyGroupStore implements GroupStore {
         return through(control, "expire", () -> store.expireOffsets(held, retention));
     }
 
-@Override
-public TransactionStore transactions() {
- TransactionStore real = store.transactions();
- return new TransactionStore() {
-  @Override
-  public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) { return through(control, "load transactions", () -> real.load(slots)); }
+    @Override
+    public TransactionStore transactions() {
+        TransactionStore real = store.transactions();
+        return new TransactionStore() {
+            @Override
+            public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
+                return through(control, "load transactions", () -> real.load(slots));
+            }
 
-  @Override
-  public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) { return through(control, "find transactions", () -> real.findByProducerId(producerId)); }
+            @Override
+            public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
+                return through(control, "find transactions", () -> real.findByProducerId(producerId));
+            }
 
-  @Override
-  public CompletionStage<Set<Integer>> write(Map<Integer, Long> slots, List<TransactionSnapshot> transactions) { return through(line, "write transactions", () -> real.write(slots, transactions)); }
+            @Override
+            public CompletionStage<Set<Integer>> write(
+                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions) {
+                return through(line, "write transactions", () -> real.write(slots, transactions));
+            }
 
-  @Override
-  public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> slots, List<TransactionalOffsets> requests) { return through(line, "add pending offsets", () -> real.addPendingOffsets(slots, requests)); }
- };
-}
+            @Override
+            public CompletionStage<PendingResult> addPendingOffsets(
+                    Map<Integer, Long> slots, List<TransactionalOffsets> requests) {
+                return through(line, "add pending offsets", () -> real.addPendingOffsets(slots, requests));
+            }
+        };
+    }
 }

@@ -8,14 +8,14 @@ import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionStore;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 
 /** One process's connection to the group store. */
 record SimGroupStore(GroupStore store, SimStoreConnection line) implements GroupStore {
@@ -76,21 +76,31 @@ record SimGroupStore(GroupStore store, SimStoreConnection line) implements Group
         return line.call(() -> store.expireOffsets(held, retention));
     }
 
-@Override
-public TransactionStore transactions() {
- TransactionStore real = store.transactions();
- return new TransactionStore() {
-  @Override
-  public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) { return line.call(() -> real.load(slots)); }
+    @Override
+    public TransactionStore transactions() {
+        TransactionStore real = store.transactions();
+        return new TransactionStore() {
+            @Override
+            public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
+                return line.call(() -> real.load(slots));
+            }
 
-  @Override
-  public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) { return line.call(() -> real.findByProducerId(producerId)); }
+            @Override
+            public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
+                return line.call(() -> real.findByProducerId(producerId));
+            }
 
-  @Override
-  public CompletionStage<Set<Integer>> write(Map<Integer, Long> slots, List<TransactionSnapshot> transactions) { return line.call(() -> real.write(slots, transactions)); }
+            @Override
+            public CompletionStage<Set<Integer>> write(
+                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions) {
+                return line.call(() -> real.write(slots, transactions));
+            }
 
-  @Override
-  public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> slots, List<TransactionalOffsets> requests) { return line.call(() -> real.addPendingOffsets(slots, requests)); }
- };
-}
+            @Override
+            public CompletionStage<PendingResult> addPendingOffsets(
+                    Map<Integer, Long> slots, List<TransactionalOffsets> requests) {
+                return line.call(() -> real.addPendingOffsets(slots, requests));
+            }
+        };
+    }
 }

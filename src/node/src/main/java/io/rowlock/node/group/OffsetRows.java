@@ -147,14 +147,21 @@ final class OffsetRows {
                     4,
                     UnnestColumns.groupIds(pairs, number -> queries.get(number).groupId()));
             fetch.setArray(5, uuids(connection, topics));
-List<Integer> stable = IntStream.range(0, queries.size()).filter(number -> queries.get(number).withPending()).boxed().toList();
-fetch.setObject(6, UnnestColumns.ints(stable, number -> number));
-fetch.setObject(7, UnnestColumns.groupIds(stable, number -> queries.get(number).groupId()));
+            List<Integer> stable = IntStream.range(0, queries.size())
+                    .filter(number -> queries.get(number).withPending())
+                    .boxed()
+                    .toList();
+            fetch.setObject(6, UnnestColumns.ints(stable, number -> number));
+            fetch.setObject(
+                    7,
+                    UnnestColumns.groupIds(stable, number -> queries.get(number).groupId()));
             try (ResultSet rows = fetch.executeQuery()) {
                 while (rows.next()) {
                     int number = rows.getInt(1);
-CommittedOffset offset = offset(rows);
-if (queries.get(number).selects(offset.topicId())) { results.get(number).add(offset); }
+                    CommittedOffset offset = offset(rows);
+                    if (queries.get(number).selects(offset.topicId())) {
+                        results.get(number).add(offset);
+                    }
                 }
             }
         }
@@ -167,7 +174,8 @@ if (queries.get(number).selects(offset.topicId())) { results.get(number).add(off
                 row.getInt(3),
                 row.getLong(4),
                 row.getInt(5),
-                StoredText.decode(row.getString(6)), row.getBoolean(7));
+                StoredText.decode(row.getString(6)),
+                row.getBoolean(7));
     }
 
     static void expire(Connection connection, int slot, long epoch, Duration retention) throws SQLException {

@@ -1,20 +1,21 @@
 package io.rowlock.node.group;
 
-import java.util.ArrayList;
-import java.sql.Connection;
 import io.rowlock.broker.group.store.GroupSlots;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.broker.group.store.OffsetCommit;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.Set;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionalOffsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+
 /** The SQL that adds the pending offsets of transactions, and applies decisions to them. */
 final class PendingOffsetRows {
 
@@ -116,7 +117,8 @@ final class PendingOffsetRows {
 
     private PendingOffsetRows() {}
 
-    static TransactionStore.PendingResult add(Connection connection, Map<Integer, Long> held, List<TransactionalOffsets> requests) throws SQLException {
+    static TransactionStore.PendingResult add(
+            Connection connection, Map<Integer, Long> held, List<TransactionalOffsets> requests) throws SQLException {
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             for (OffsetCommit commit : requests.get(i).offsets()) {
@@ -124,15 +126,22 @@ final class PendingOffsetRows {
             }
         }
         try (PreparedStatement add = connection.prepareStatement(ADD)) {
-            SlotRows.bind(add, held,
+            SlotRows.bind(
+                    add,
+                    held,
                     UnnestColumns.ints(rows, Row::index),
                     UnnestColumns.groupIds(rows, row -> row.request().transactionalId()),
                     UnnestColumns.longs(rows, row -> row.request().producerId()),
                     UnnestColumns.shorts(rows, row -> row.request().epoch()),
                     UnnestColumns.longs(rows, row -> row.request().number()),
-                    UnnestColumns.shorts(rows, row -> GroupSlots.of(row.commit().key().groupId())),
+                    UnnestColumns.shorts(
+                            rows, row -> GroupSlots.of(row.commit().key().groupId())),
                     UnnestColumns.groupIds(rows, row -> row.commit().key().groupId()),
-                    connection.createArrayOf("uuid", rows.stream().map(row -> row.commit().key().topicId()).toArray()),
+                    connection.createArrayOf(
+                            "uuid",
+                            rows.stream()
+                                    .map(row -> row.commit().key().topicId())
+                                    .toArray()),
                     UnnestColumns.ints(rows, row -> row.commit().key().partition()),
                     UnnestColumns.longs(rows, row -> row.commit().offset()),
                     UnnestColumns.ints(rows, row -> row.commit().leaderEpoch()),
@@ -141,7 +150,9 @@ final class PendingOffsetRows {
                 result.next();
                 Set<Integer> lost = new HashSet<>(held.keySet());
                 lost.removeAll(Set.of((Integer[]) result.getArray(1).getArray()));
-                return new TransactionStore.PendingResult(lost, Set.of((Integer[]) result.getArray(2).getArray()), Set.of((UUID[]) result.getArray(3).getArray()));
+                return new TransactionStore.PendingResult(
+                        lost, Set.of((Integer[]) result.getArray(2).getArray()), Set.of((UUID[])
+                                result.getArray(3).getArray()));
             }
         }
     }
@@ -152,7 +163,8 @@ final class PendingOffsetRows {
      */
     static void resolve(Connection connection, List<TransactionSnapshot> decided) throws SQLException {
         long[] all = UnnestColumns.longs(decided, TransactionSnapshot::markerProducerId);
-        List<TransactionSnapshot> commits = decided.stream().filter(each -> each.state().isCommit()).toList();
+        List<TransactionSnapshot> commits =
+                decided.stream().filter(each -> each.state().isCommit()).toList();
         try (PreparedStatement resolve = connection.prepareStatement(RESOLVE)) {
             resolve.setObject(1, all);
             resolve.setObject(2, all);

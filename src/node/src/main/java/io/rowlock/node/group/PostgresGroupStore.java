@@ -12,6 +12,7 @@ import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metadata.StoreThreads;
 import io.rowlock.node.metadata.Transaction;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.group.store.TransactionStore;
 
 /**
  * The {@link GroupStore} in PostgreSQL. It has its own connection pool, so that a slow metadata query cannot delay a
@@ -73,10 +73,12 @@ public class PostgresGroupStore implements GroupStore {
     }
 
     @Override
-public TransactionStore transactions() { return new PostgresTransactionStore(source, writer, others); }
+    public TransactionStore transactions() {
+        return new PostgresTransactionStore(source, writer, others);
+    }
 
-@Override
-public CompletionStage<List<SlotHolder>> slotHolders() {
+    @Override
+    public CompletionStage<List<SlotHolder>> slotHolders() {
         return others.call(() -> statement(SlotRows::holders));
     }
 

@@ -1,22 +1,23 @@
 package io.rowlock.node.group;
 
 import io.agroal.api.AgroalDataSource;
-import java.util.concurrent.CompletionStage;
-import java.sql.Connection;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupWriteValidator;
-import java.util.List;
-import java.util.Map;
-import java.sql.SQLException;
-import java.util.Set;
-import io.rowlock.node.metadata.StoreThreads;
-import io.rowlock.node.metadata.Transaction;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionalOffsets;
+import io.rowlock.node.metadata.StoreThreads;
+import io.rowlock.node.metadata.Transaction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 
 /** The {@link TransactionStore} in PostgreSQL, on the connections and threads of {@link PostgresGroupStore}. */
-record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, StoreThreads others) implements TransactionStore {
+record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, StoreThreads others)
+        implements TransactionStore {
 
     @Override
     public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
@@ -37,15 +38,20 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
             }
             return Transaction.run(source, connection -> {
                 Set<Integer> lost = TransactionRows.write(connection, held, transactions);
-                PendingOffsetRows.resolve(connection, transactions.stream()
-                        .filter(each -> each.state().isPrepared() && !lost.contains(GroupSlots.of(each.transactionalId()))).toList());
+                PendingOffsetRows.resolve(
+                        connection,
+                        transactions.stream()
+                                .filter(each -> each.state().isPrepared()
+                                        && !lost.contains(GroupSlots.of(each.transactionalId())))
+                                .toList());
                 return lost;
             });
         });
     }
 
     @Override
-    public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+    public CompletionStage<PendingResult> addPendingOffsets(
+            Map<Integer, Long> held, List<TransactionalOffsets> requests) {
         return writer.callOnce(() -> {
             GroupWriteValidator.checkOffsets(held, requests);
             return statement(connection -> PendingOffsetRows.add(connection, held, requests));

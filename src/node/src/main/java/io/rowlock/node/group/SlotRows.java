@@ -174,7 +174,7 @@ final class SlotRows {
     }
 
     /** Sets the first 2 parameters to slots and their epochs, and the next ones to {@code more}. */
-static void bind(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
+    static void bind(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
         short[] slots = new short[held.size()];
         long[] epochs = new long[held.size()];
         int i = 0;
@@ -184,7 +184,9 @@ static void bind(PreparedStatement write, Map<Integer, Long> held, Object... mor
         }
         write.setObject(1, slots);
         write.setObject(2, epochs);
-for (int next = 0; next < more.length; next++) { write.setObject(3 + next, more[next]); }
+        for (int next = 0; next < more.length; next++) {
+            write.setObject(3 + next, more[next]);
+        }
     }
 
     /** Runs a statement that returns the slots still held, and returns the other slots of {@code held}. */

@@ -1,23 +1,24 @@
 package io.rowlock.node.group;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.sql.Connection;
-import java.util.function.Function;
-import io.rowlock.broker.group.store.GroupSlots;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.PartitionId;
-import java.sql.PreparedStatement;
+import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.ProducerEpochs;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.Set;
 import io.rowlock.broker.group.store.StoredText;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
 /** The SQL that loads, writes and deletes transactional ids. */
 final class TransactionRows {
 
@@ -84,7 +85,8 @@ final class TransactionRows {
         return select(connection, "? IN (producer_id, last_producer_id)", producerId);
     }
 
-    private static List<TransactionSnapshot> select(Connection connection, String condition, long value) throws SQLException {
+    private static List<TransactionSnapshot> select(Connection connection, String condition, long value)
+            throws SQLException {
         try (PreparedStatement select = connection.prepareStatement(SELECT + condition)) {
             select.setLong(1, value);
             List<TransactionSnapshot> found = new ArrayList<>();
@@ -110,15 +112,30 @@ final class TransactionRows {
         for (int i = 0; i < topics.length; i++) {
             partitions.add(new PartitionId(topics[i], indexes[i]));
         }
-        return new TransactionSnapshot(id, row.getLong("base_slot_epoch"),
-                new ProducerEpochs(row.getLong("producer_id"), row.getShort("producer_epoch"), row.getLong("last_producer_id"), row.getShort("last_producer_epoch")),
-                row.getInt("timeout_ms"), state, row.getLong("transaction_number"), row.getBoolean("epoch_bumped"), partitions, row.getLong("started_at_ms"), row.getLong("updated_at_ms"));
+        return new TransactionSnapshot(
+                id,
+                row.getLong("base_slot_epoch"),
+                new ProducerEpochs(
+                        row.getLong("producer_id"),
+                        row.getShort("producer_epoch"),
+                        row.getLong("last_producer_id"),
+                        row.getShort("last_producer_epoch")),
+                row.getInt("timeout_ms"),
+                state,
+                row.getLong("transaction_number"),
+                row.getBoolean("epoch_bumped"),
+                partitions,
+                row.getLong("started_at_ms"),
+                row.getLong("updated_at_ms"));
     }
 
     /** Writes and thereby locks the rows. Returns the lost slots. */
-    static Set<Integer> write(Connection connection, Map<Integer, Long> held, List<TransactionSnapshot> rows) throws SQLException {
+    static Set<Integer> write(Connection connection, Map<Integer, Long> held, List<TransactionSnapshot> rows)
+            throws SQLException {
         try (PreparedStatement write = connection.prepareStatement(WRITE)) {
-            SlotRows.bind(write, held,
+            SlotRows.bind(
+                    write,
+                    held,
                     UnnestColumns.groupIds(rows, TransactionSnapshot::transactionalId),
                     UnnestColumns.shorts(rows, row -> GroupSlots.of(row.transactionalId())),
                     UnnestColumns.longs(rows, TransactionSnapshot::baseSlotEpoch),

@@ -1,6 +1,7 @@
 package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.protocol.ErrorCode;

@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.transaction.TransactionService;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
@@ -16,10 +17,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles FindCoordinator for groups, versions 0 to 6, including batches (KIP-699).
+ * Handles FindCoordinator for groups and transactional ids, versions 0 to 6, including batches (KIP-699).
  *
  *
- * <p>There are no transaction or share coordinators, so those lookups fail with UNSUPPORTED_VERSION, which is not
+ * <p>Lookups for share groups, and for transactions at feature level 0, fail with UNSUPPORTED_VERSION, which is not
  * retriable. librdkafka sends unbatched lookups and retries every error except authorization errors. An unbatched
  * transaction lookup therefore fails with TRANSACTIONAL_ID_AUTHORIZATION_FAILED.
  */
@@ -77,9 +78,13 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
     private Coordinator find(RequestContext context, byte type, String key) {
         Coordinator entry = new Coordinator().setKey(key);
-        if (type != GROUP) {
+        if (type != GROUP && !(type == TRANSACTION && TransactionService.isEnabled(image.get()))) {
             return switch (type) {
-                case TRANSACTION -> failure(entry, noTransactions(context), "There are no transactions.");
+                case TRANSACTION ->
+                    failure(
+                            entry,
+                            noTransactions(context),
+                            "Transactions are off until the feature transaction.version is raised.");
                 case SHARE -> failure(entry, ErrorCode.UNSUPPORTED_VERSION, "There are no share groups.");
                 default -> failure(entry, ErrorCode.INVALID_REQUEST, "Unknown coordinator key type " + type + ".");
             };
@@ -88,7 +93,10 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         NodeInfo node = holder == SlotHolder.NO_NODE ? null : image.get().node(holder);
         if (node == null || !node.isServing()) {
             return failure(
-                    entry, ErrorCode.COORDINATOR_NOT_AVAILABLE, "No live node coordinates this group yet. Try again.");
+                    entry,
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                    "No live node coordinates this " + (type == GROUP ? "group" : "transactional id")
+                            + " yet. Try again.");
         }
         Endpoint endpoint = node.endpoints().get(context.listener());
         return endpoint == null

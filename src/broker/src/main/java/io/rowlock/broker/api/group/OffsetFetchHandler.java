@@ -1,10 +1,12 @@
 package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
+import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetFetchRequest;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import io.rowlock.broker.group.store.CommittedOffsetQuery;
 
 /**
  * Handles OffsetFetch, versions 1 to 10. With RequireStable, a partition with a pending offset fails (KIP-447). If a request
@@ -48,7 +49,12 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         short version = context.apiVersion();
         ResponseSizeBudget budget = new ResponseSizeBudget();
         if (version < BATCH_VERSION) {
-            fetch(context, budget, asGroup(request), request.requireStable(), result -> reply.accept(single(version, request, result)));
+            fetch(
+                    context,
+                    budget,
+                    asGroup(request),
+                    request.requireStable(),
+                    result -> reply.accept(single(version, request, result)));
             return;
         }
         FanOut.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>collect(
@@ -66,7 +72,9 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
     private void fetch(
             RequestContext context,
             ResponseSizeBudget budget,
-            OffsetFetchRequestGroup requested, boolean requireStable, Consumer<OffsetFetchResponseGroup> callback) {
+            OffsetFetchRequestGroup requested,
+            boolean requireStable,
+            Consumer<OffsetFetchResponseGroup> callback) {
         if (!GroupWriteValidator.isValidGroupId(requested.groupId())) {
             callback.accept(new OffsetFetchResponseGroup()
                     .setGroupId(requested.groupId())
@@ -76,7 +84,8 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         boolean byId = context.apiVersion() >= TOPIC_ID_VERSION;
         OffsetFetchTopics topics = new OffsetFetchTopics(image.get(), byId, requested.topics());
         CommittedOffsetQuery query = topics.query(requested.groupId());
-coordinator.fetch(requireStable ? query.includingPending() : query,
+        coordinator.fetch(
+                requireStable ? query.includingPending() : query,
                 context,
                 found -> callback.accept(
                         topics.knowsAllTopics(found.offsets()) && budget.tryReserve(bytes(found))

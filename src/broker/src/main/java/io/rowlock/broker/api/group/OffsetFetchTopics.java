@@ -90,7 +90,8 @@ final class OffsetFetchTopics {
     List<OffsetFetchResponseTopics> response(List<CommittedOffset> offsets) {
         Map<UUID, Map<Integer, CommittedOffset>> found = new LinkedHashMap<>();
         for (CommittedOffset offset : offsets) {
-            found.computeIfAbsent(offset.topicId(), id -> new HashMap<>()).merge(offset.partition(), offset, (one, other) -> one.pending() ? one : other);
+            found.computeIfAbsent(offset.topicId(), id -> new HashMap<>())
+                    .merge(offset.partition(), offset, (one, other) -> one.pending() ? one : other);
         }
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         if (requested == null) {
@@ -129,7 +130,9 @@ final class OffsetFetchTopics {
     }
 
     private static OffsetFetchResponsePartitions committed(CommittedOffset offset) {
-if (offset.pending()) { return none(offset.partition(), ErrorCode.UNSTABLE_OFFSET_COMMIT); }
+        if (offset.pending()) {
+            return none(offset.partition(), ErrorCode.UNSTABLE_OFFSET_COMMIT);
+        }
         return new OffsetFetchResponsePartitions()
                 .setPartitionIndex(offset.partition())
                 .setCommittedOffset(offset.offset())

@@ -10,7 +10,10 @@ public enum Feature {
     SECURITY("rowlock.security.version", 1),
 
     /** Level 1 allows the outbox relay, and {@code rowlock.consume} in the cluster's database. */
-    OUTBOX("rowlock.outbox.version", 1);
+    OUTBOX("rowlock.outbox.version", 1),
+
+    /** Kafka's feature. Level 1 allows transactions, and level 2 makes clients use version 2 of their protocol (KIP-890). */
+    TRANSACTIONS("transaction.version", 2);
 
     private final String featureName;
     private final int maxLevel;

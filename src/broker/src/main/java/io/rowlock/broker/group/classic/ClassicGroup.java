@@ -142,13 +142,17 @@ public final class ClassicGroup {
      * Returns NONE if a producer may commit offsets for this member (KIP-447). A producer that names no member is not
      * checked, because only its transactional id fences it.
      */
-public ErrorCode checkTransactionalCommit(MemberClaim claim) {
- if (state.phase() == ClassicGroupState.DEAD) { return ErrorCode.COORDINATOR_NOT_AVAILABLE; }
- boolean anonymous = claim.memberId().isEmpty() && claim.instanceId() == null;
- return claim.generation() < 0 && (anonymous || state.phase() == ClassicGroupState.EMPTY) ? ErrorCode.NONE : state.validateMember(claim);
-}
+    public ErrorCode checkTransactionalCommit(MemberClaim claim) {
+        if (state.phase() == ClassicGroupState.DEAD) {
+            return ErrorCode.COORDINATOR_NOT_AVAILABLE;
+        }
+        boolean anonymous = claim.memberId().isEmpty() && claim.instanceId() == null;
+        return claim.generation() < 0 && (anonymous || state.phase() == ClassicGroupState.EMPTY)
+                ? ErrorCode.NONE
+                : state.validateMember(claim);
+    }
 
-private void renewSession(Effects.Builder effects, MemberClaim claim) {
+    private void renewSession(Effects.Builder effects, MemberClaim claim) {
         ClassicMember member = state.members().get(claim.memberId());
         if (member != null && !member.isNew()) {
             member.renewSession(effects);

@@ -1,15 +1,16 @@
 package io.rowlock.broker.group.offsets;
 
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import io.rowlock.protocol.ErrorCode;
+import io.rowlock.broker.group.queue.OnceCallback;
+import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.TransactionalOffsets;
+import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.group.queue.OnceCallback;
 import java.util.Set;
-import io.rowlock.broker.group.queue.StoreOperation;
-import io.rowlock.broker.group.store.TransactionalOffsets;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
 /** Persists the offsets of one TxnOffsetCommit request as pending. */
 public final class PendingOffsetsOperation extends StoreOperation {
 
@@ -21,12 +22,21 @@ public final class PendingOffsetsOperation extends StoreOperation {
     private OffsetCommitResult result = OffsetCommitResult.failure(ErrorCode.INVALID_TXN_STATE);
 
     /** @param onPersisted runs when the offsets are persisted, before the callback */
-    public PendingOffsetsOperation(String groupId, int slot, long deadlineNanos, TransactionalOffsets request, Runnable onPersisted, Consumer<OffsetCommitResult> callback) {
+    public PendingOffsetsOperation(
+            String groupId,
+            int slot,
+            long deadlineNanos,
+            TransactionalOffsets request,
+            Runnable onPersisted,
+            Consumer<OffsetCommitResult> callback) {
         super(groupId, slot, deadlineNanos);
         this.request = request;
         this.onPersisted = onPersisted;
         this.callback = new OnceCallback<>(callback);
-        this.bytes = request.offsets().stream().mapToLong(offset -> OffsetCommitOperation.OFFSET_BYTES + offset.metadata().length()).sum();
+        this.bytes = request.offsets().stream()
+                .mapToLong(offset ->
+                        OffsetCommitOperation.OFFSET_BYTES + offset.metadata().length())
+                .sum();
     }
 
     @Override
@@ -40,9 +50,12 @@ public final class PendingOffsetsOperation extends StoreOperation {
     }
 
     @Override
-    protected CompletionStage<Set<Integer>> send(GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
+    protected CompletionStage<Set<Integer>> send(
+            GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
         List<PendingOffsetsOperation> operations = all(PendingOffsetsOperation.class, batch);
-        return store.transactions().addPendingOffsets(held, operations.stream().map(each -> each.request).toList())
+        return store.transactions()
+                .addPendingOffsets(
+                        held, operations.stream().map(each -> each.request).toList())
                 .thenApply(stored -> {
                     for (int index : stored.accepted()) {
                         operations.get(index).result = new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics());

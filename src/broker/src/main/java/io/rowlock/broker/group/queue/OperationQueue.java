@@ -56,7 +56,7 @@ public final class OperationQueue {
         void onStoreFailure(Throwable failure);
 
         /** No operation is queued or in flight. */
-        void onIdle();
+        default void onIdle() {}
     }
 
     private final GroupStore store;
@@ -272,7 +272,8 @@ public final class OperationQueue {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "A statement for {0} timed out. Pausing it for up to 1 minute; others continue."
-                        + " Check whether a PostgreSQL session locks its rows. Cause: {1}", only.subject(),
+                        + " Check whether a PostgreSQL session locks its rows. Cause: {1}",
+                only.subject(),
                 cause.getMessage());
         if (only.mustSucceed()) {
             requeue(batch);
@@ -306,7 +307,8 @@ public final class OperationQueue {
         LOG.log(
                 first ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
                 "Failed to persist {0} {1} times in a row although the store is reachable. Retrying after"
-                        + " others. Cause: {2}", operation.subject(),
+                        + " others. Cause: {2}",
+                operation.subject(),
                 operation.unknownOutcomes(),
                 cause.getMessage());
     }

@@ -34,9 +34,11 @@ public abstract class StoreOperation {
     }
 
     /** Names the key in log lines. */
-protected String subject() { return "group " + key; }
+    protected String subject() {
+        return "group " + key;
+    }
 
-final int slot() {
+    final int slot() {
         return slot;
     }
 

@@ -1,19 +1,20 @@
 package io.rowlock.broker.group.slot;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.protocol.ErrorCode;
+import io.rowlock.broker.cluster.store.StoreCalls;
+import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.SlotGrant;
+import io.rowlock.ports.OwnerExecutor;
+import io.rowlock.protocol.ErrorCode;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.group.queue.OperationQueue;
-import io.rowlock.ports.OwnerExecutor;
 import java.util.Set;
-import io.rowlock.broker.group.store.SlotGrant;
-import io.rowlock.broker.cluster.store.StoreCalls;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A fixed subset of the slots, with its queue of store operations. It loads and unloads their state as the node gains
  * and loses them. Confined to its owner, except for the methods of {@link SlotManager.Shard} and those marked
@@ -33,7 +34,10 @@ public abstract class CoordinatorShard<S> implements OperationQueue.Shard, SlotM
     protected CoordinatorShard(OwnerExecutor owner, SlotManager manager, int index, int count) {
         this.owner = owner;
         this.manager = manager;
-        this.slots = new ShardSlots(IntStream.range(0, GroupSlots.COUNT).filter(slot -> slot % count == index).boxed().collect(Collectors.toSet()));
+        this.slots = new ShardSlots(IntStream.range(0, GroupSlots.COUNT)
+                .filter(slot -> slot % count == index)
+                .boxed()
+                .collect(Collectors.toSet()));
     }
 
     protected abstract OperationQueue queue();

@@ -9,6 +9,7 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
 
 /**
  * Acquires and maintains this node's share of the slots, one step at a time. Confined to its owner.
@@ -86,21 +86,19 @@ public final class SlotManager {
     private volatile List<SlotHolder> holders = List.of();
 
     /** @param owner the owner of this object; each shard has its own */
-    public SlotManager(
-            GroupStore store,
-            OwnerExecutor owner,
-            Clock clock,
-            Scheduler scheduler,
-            int nodeId) {
+    public SlotManager(GroupStore store, OwnerExecutor owner, Clock clock, Scheduler scheduler, int nodeId) {
         this.store = store;
         this.owner = owner;
         this.clock = clock;
         this.client = new SlotStoreClient(owner, clock, scheduler);
         this.nodeId = nodeId;
-        this.selector = new SlotSelector(nodeId, clock); }
+        this.selector = new SlotSelector(nodeId, clock);
+    }
 
-/** Adds a user of the slots. Call it before {@link #start}. */
-public void add(Shard shard) { shards.add(shard); }
+    /** Adds a user of the slots. Call it before {@link #start}. */
+    public void add(Shard shard) {
+        shards.add(shard);
+    }
 
     /**
      * Thread-safe.
@@ -161,7 +159,8 @@ public void add(Shard shard) { shards.add(shard); }
     /** Revokes from all shards the slots that one has lost to another node. Thread-safe. */
     public void onSlotsLost(Set<Integer> slots) {
         client.run(() -> {
-            drop(slots); requestPoll();
+            drop(slots);
+            requestPoll();
         });
     }
 

@@ -9,9 +9,14 @@ import java.util.UUID;
  * @param metadata empty if the client gave none
  * @param pending whether this only reports that an undecided transaction has an offset for the partition
  */
-public record CommittedOffset(UUID topicId, int partition, long offset, int leaderEpoch, String metadata, boolean pending) {
+public record CommittedOffset(
+        UUID topicId, int partition, long offset, int leaderEpoch, String metadata, boolean pending) {
 
-public CommittedOffset(UUID topicId, int partition, long offset, int leaderEpoch, String metadata) { this(topicId, partition, offset, leaderEpoch, metadata, false); }
+    public CommittedOffset(UUID topicId, int partition, long offset, int leaderEpoch, String metadata) {
+        this(topicId, partition, offset, leaderEpoch, metadata, false);
+    }
 
-public static CommittedOffset pending(UUID topicId, int partition) { return new CommittedOffset(topicId, partition, -1, -1, "", true); }
+    public static CommittedOffset pending(UUID topicId, int partition) {
+        return new CommittedOffset(topicId, partition, -1, -1, "", true);
+    }
 }

@@ -21,9 +21,15 @@ public record CommittedOffsetQuery(String groupId, @Nullable Set<UUID> topicIds,
         this(groupId, topicIds, topicIds == null ? ALL : topicIds.size(), false);
     }
 
-public CommittedOffsetQuery(String groupId, @Nullable Set<UUID> topicIds, int offsetsMax) { this(groupId, topicIds, offsetsMax, false); }
+    public CommittedOffsetQuery(String groupId, @Nullable Set<UUID> topicIds, int offsetsMax) {
+        this(groupId, topicIds, offsetsMax, false);
+    }
 
-public CommittedOffsetQuery includingPending() { return new CommittedOffsetQuery(groupId, topicIds, offsetsMax, true); }
+    public CommittedOffsetQuery includingPending() {
+        return new CommittedOffsetQuery(groupId, topicIds, offsetsMax, true);
+    }
 
-public boolean selects(UUID topicId) { return topicIds == null || topicIds.contains(topicId); }
+    public boolean selects(UUID topicId) {
+        return topicIds == null || topicIds.contains(topicId);
+    }
 }

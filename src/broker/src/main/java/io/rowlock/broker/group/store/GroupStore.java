@@ -31,8 +31,8 @@ import java.util.concurrent.CompletionStage;
  */
 public interface GroupStore {
 
-/** The transactional ids, which share the slots and the committed offsets with the groups. */
-TransactionStore transactions();
+    /** The transactional ids, which share the slots and the committed offsets with the groups. */
+    TransactionStore transactions();
 
     /**
      * Returns the holder of each slot, indexed by slot. It must be cheap, because nodes poll it several times a second.

@@ -32,11 +32,12 @@ public final class GroupWriteValidator {
     }
 
     /** Applies {@link #checkGroup} to each offset. */
-public static void checkOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
- requests.forEach(request -> request.offsets().forEach(commit -> checkGroup(held, commit.key().groupId())));
-}
+    public static void checkOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+        requests.forEach(request -> request.offsets()
+                .forEach(commit -> checkGroup(held, commit.key().groupId())));
+    }
 
-/** Returns the last commit for each key. Applies {@link #checkGroup} to each commit. */
+    /** Returns the last commit for each key. Applies {@link #checkGroup} to each commit. */
     public static Collection<OffsetCommit> lastPerKey(Map<Integer, Long> held, List<OffsetCommit> commits) {
         Map<OffsetKey, OffsetCommit> last = new LinkedHashMap<>(commits.size() * 2);
         for (OffsetCommit commit : commits) {

@@ -30,7 +30,11 @@ public final class InMemoryGroupStore implements GroupStore {
      *
      * @param lastEpoch the highest slot epoch. Coordinator epochs derive from it, so it must not fall at a restart
      */
-    public record Contents(List<OffsetCommit> offsets, List<TransactionSnapshot> transactions, List<PendingOffset> pending, long lastEpoch) {}
+    public record Contents(
+            List<OffsetCommit> offsets,
+            List<TransactionSnapshot> transactions,
+            List<PendingOffset> pending,
+            long lastEpoch) {}
 
     private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
 
@@ -47,7 +51,7 @@ public final class InMemoryGroupStore implements GroupStore {
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
     private final InMemoryTransactionStore transactions = new InMemoryTransactionStore(this);
-private long lastEpoch;
+    private long lastEpoch;
 
     /** @param metadata the same cluster's metadata, which says which topics exist and which nodes are alive */
     public InMemoryGroupStore(InMemoryMetadataStore metadata, Clock clock) {
@@ -178,11 +182,11 @@ private long lastEpoch;
             Set<UUID> missing = new HashSet<>();
             for (OffsetCommit commit : GroupWriteValidator.lastPerKey(held, commits)) {
                 if (lost.contains(GroupSlots.of(commit.key().groupId()))) {
- continue;
-}
-if (storeOffset(commit)) {
- transactions.onCommitted(commit.key());
-} else {
+                    continue;
+                }
+                if (storeOffset(commit)) {
+                    transactions.onCommitted(commit.key());
+                } else {
                     missing.add(commit.key().topicId());
                 }
             }
@@ -191,13 +195,20 @@ if (storeOffset(commit)) {
     }
 
     void createIfAbsent(String groupId) {
- if (!groups.containsKey(groupId)) { put(GroupSnapshot.empty(groupId)); }
-}
+        if (!groups.containsKey(groupId)) {
+            put(GroupSnapshot.empty(groupId));
+        }
+    }
 
-boolean hasTopic(UUID topicId) { return metadata.topicName(topicId) != null; }
+    boolean hasTopic(UUID topicId) {
+        return metadata.topicName(topicId) != null;
+    }
 
-/** Returns false if there is no such topic. */
-boolean storeOffset(OffsetCommit commit) { OffsetKey key = commit.key(); createIfAbsent(key.groupId()); if (!hasTopic(key.topicId())) {
+    /** Returns false if there is no such topic. */
+    boolean storeOffset(OffsetCommit commit) {
+        OffsetKey key = commit.key();
+        createIfAbsent(key.groupId());
+        if (!hasTopic(key.topicId())) {
             return false;
         }
         CommittedOffset offset = new CommittedOffset(
@@ -217,11 +228,18 @@ boolean storeOffset(OffsetCommit commit) { OffsetKey key = commit.key(); createI
         for (StoredOffset stored :
                 offsets.getOrDefault(query.groupId(), Map.of()).values()) {
             CommittedOffset offset = stored.offset();
-            if (query.selects(offset.topicId()) && hasTopic(offset.topicId())) { found.add(offset); } }
-if (query.withPending()) {
- transactions.pendingOf(query.groupId()).map(OffsetCommit::key).filter(key -> query.selects(key.topicId())).distinct()
-   .forEach(key -> found.add(CommittedOffset.pending(key.topicId(), key.partition())));
-}
+            if (query.selects(offset.topicId()) && hasTopic(offset.topicId())) {
+                found.add(offset);
+            }
+        }
+        if (query.withPending()) {
+            transactions
+                    .pendingOf(query.groupId())
+                    .map(OffsetCommit::key)
+                    .filter(key -> query.selects(key.topicId()))
+                    .distinct()
+                    .forEach(key -> found.add(CommittedOffset.pending(key.topicId(), key.partition())));
+        }
         return found;
     }
 
@@ -233,7 +251,7 @@ if (query.withPending()) {
             for (OffsetKey key : keys) {
                 if (!lost.contains(GroupSlots.of(key.groupId()))) {
                     offsets.getOrDefault(key.groupId(), new HashMap<>()).remove(key);
-transactions.deletePending(key::equals);
+                    transactions.deletePending(key::equals);
                 }
             }
             return lost;
@@ -247,7 +265,11 @@ transactions.deletePending(key::equals);
             Set<Integer> lost = lost(held);
             for (String id : groupIds) {
                 if (!lost.contains(GroupSlots.of(id))) {
-                    groups.remove(id); offsets.remove(id); transactions.deletePending(key -> key.groupId().equals(id)); } }
+                    groups.remove(id);
+                    offsets.remove(id);
+                    transactions.deletePending(key -> key.groupId().equals(id));
+                }
+            }
             return lost;
         });
     }
@@ -265,7 +287,9 @@ transactions.deletePending(key::equals);
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
                 ofGroup.values().removeIf(stored -> hasExpired(group, stored, retention));
-                if (ofGroup.isEmpty() && group.snapshot().phase() == ClassicGroupState.EMPTY && transactions.pendingOf(id).findAny().isEmpty()) {
+                if (ofGroup.isEmpty()
+                        && group.snapshot().phase() == ClassicGroupState.EMPTY
+                        && transactions.pendingOf(id).findAny().isEmpty()) {
                     groups.remove(id);
                     offsets.remove(id);
                     deleted.add(id);

@@ -1,15 +1,16 @@
 package io.rowlock.broker.group.store;
 
 import java.util.ArrayList;
-import java.util.concurrent.CompletionStage;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /** The transactions of an {@link InMemoryGroupStore}, whose lock guards them. */
 final class InMemoryTransactionStore implements TransactionStore {
 
@@ -29,11 +30,13 @@ final class InMemoryTransactionStore implements TransactionStore {
 
     @Override
     public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
-        return select(each -> each.producer().producerId() == producerId || each.producer().lastProducerId() == producerId);
+        return select(each ->
+                each.producer().producerId() == producerId || each.producer().lastProducerId() == producerId);
     }
 
     private CompletionStage<List<TransactionSnapshot>> select(Predicate<TransactionSnapshot> wanted) {
-        return groups.inTransaction(() -> transactions.values().stream().filter(wanted).toList());
+        return groups.inTransaction(
+                () -> transactions.values().stream().filter(wanted).toList());
     }
 
     @Override
@@ -76,7 +79,8 @@ final class InMemoryTransactionStore implements TransactionStore {
     }
 
     @Override
-    public CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+    public CompletionStage<PendingResult> addPendingOffsets(
+            Map<Integer, Long> held, List<TransactionalOffsets> requests) {
         return groups.inTransaction(() -> {
             GroupWriteValidator.checkOffsets(held, requests);
             PendingResult result = new PendingResult(groups.lost(held), new HashSet<>(), new HashSet<>());
@@ -137,11 +141,15 @@ final class InMemoryTransactionStore implements TransactionStore {
 
     /** The pending offsets of existing topics. */
     Stream<PendingOffset> pending() {
-        return pending.values().stream().flatMap(List::stream).filter(offset -> groups.hasTopic(offset.commit().key().topicId()));
+        return pending.values().stream()
+                .flatMap(List::stream)
+                .filter(offset -> groups.hasTopic(offset.commit().key().topicId()));
     }
 
     Stream<OffsetCommit> pendingOf(String groupId) {
-        return pending().map(PendingOffset::commit).filter(commit -> commit.key().groupId().equals(groupId));
+        return pending()
+                .map(PendingOffset::commit)
+                .filter(commit -> commit.key().groupId().equals(groupId));
     }
 
     List<TransactionSnapshot> all() {

@@ -2,6 +2,7 @@ package io.rowlock.broker.group.store;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.Set;
+
 /**
  * The persisted state of a transactional id and its latest transaction.
  *
@@ -42,6 +43,16 @@ public record TransactionSnapshot(
 
     /** Returns this id in a state that has no unfinished transaction. */
     public TransactionSnapshot finished(TransactionState next, long nowMs) {
-        return new TransactionSnapshot(transactionalId, baseSlotEpoch, producer, timeoutMs, next, number, epochBumped, Set.of(), startedAtMs, nowMs);
+        return new TransactionSnapshot(
+                transactionalId,
+                baseSlotEpoch,
+                producer,
+                timeoutMs,
+                next,
+                number,
+                epochBumped,
+                Set.of(),
+                startedAtMs,
+                nowMs);
     }
 }

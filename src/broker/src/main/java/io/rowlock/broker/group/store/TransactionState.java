@@ -2,6 +2,7 @@ package io.rowlock.broker.group.store;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+
 /** The state of a transactional id. */
 public enum TransactionState {
     EMPTY("Empty"),
@@ -26,7 +27,10 @@ public enum TransactionState {
 
     /** Returns the state with this display name, or null. */
     public static @Nullable TransactionState named(String displayName) {
-        return Arrays.stream(values()).filter(state -> state.displayName.equals(displayName)).findFirst().orElse(null);
+        return Arrays.stream(values())
+                .filter(state -> state.displayName.equals(displayName))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Whether the transaction is decided, and some of its markers may be missing. */

@@ -1,10 +1,11 @@
 package io.rowlock.broker.group.store;
 
-import java.util.concurrent.CompletionStage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
 /**
  * Persists transactional ids and their pending offsets. An id belongs to the same slot as a group of that name. The
  * rules of {@link GroupStore} for fencing, threads and failures apply.

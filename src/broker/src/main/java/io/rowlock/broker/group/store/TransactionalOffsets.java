@@ -1,9 +1,11 @@
 package io.rowlock.broker.group.store;
 
 import java.util.List;
+
 /**
  * The offsets of one TxnOffsetCommit request. They belong to one group.
  *
  * @param number the {@linkplain TransactionSnapshot#number number} of the transaction
  */
-public record TransactionalOffsets(String transactionalId, long producerId, short epoch, long number, List<OffsetCommit> offsets) {}
+public record TransactionalOffsets(
+        String transactionalId, long producerId, short epoch, long number, List<OffsetCommit> offsets) {}

@@ -1,4 +1,4 @@
-package io.rowlock.broker.api.group;
+package io.rowlock.broker.api;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,12 +12,12 @@ import java.util.function.Consumer;
  * Runs several asynchronous calls at once and collects their results in input order. The results may arrive on any
  * thread.
  */
-final class FanOut {
+public final class FanOut {
 
     private FanOut() {}
 
     /** @param call must pass the result for one input to its callback exactly once */
-    static <I, R> void collect(Collection<I> inputs, BiConsumer<I, Consumer<R>> call, Consumer<List<R>> then) {
+    public static <I, R> void collect(Collection<I> inputs, BiConsumer<I, Consumer<R>> call, Consumer<List<R>> then) {
         if (inputs.isEmpty()) {
             then.accept(List.of());
             return;

@@ -1,0 +1,109 @@
+package io.rowlock.broker.api.authorization;
+
+import static io.rowlock.broker.api.authorization.Rules.both;
+import static io.rowlock.broker.api.authorization.Rules.checkGroup;
+import static io.rowlock.broker.api.authorization.Rules.checkTopic;
+import static io.rowlock.broker.api.authorization.Rules.checkTransactionalId;
+import static io.rowlock.broker.api.authorization.Rules.map;
+import static io.rowlock.broker.api.authorization.Rules.perItem;
+import static io.rowlock.broker.api.authorization.Rules.redacting;
+import static io.rowlock.broker.api.authorization.Rules.whole;
+import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
+import static io.rowlock.broker.security.acl.AclOperation.READ;
+import static io.rowlock.broker.security.acl.AclOperation.WRITE;
+
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AddOffsetsToTxnRequest;
+import io.rowlock.protocol.message.AddOffsetsToTxnResponse;
+import io.rowlock.protocol.message.DescribeTransactionsRequest;
+import io.rowlock.protocol.message.DescribeTransactionsResponse;
+import io.rowlock.protocol.message.EndTxnRequest;
+import io.rowlock.protocol.message.EndTxnResponse;
+import io.rowlock.protocol.message.ListTransactionsRequest;
+import io.rowlock.protocol.message.ListTransactionsResponse;
+import io.rowlock.protocol.message.TxnOffsetCommitRequest;
+import io.rowlock.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
+import io.rowlock.protocol.message.TxnOffsetCommitResponse;
+import io.rowlock.protocol.message.TxnOffsetCommitResponse.TxnOffsetCommitResponsePartition;
+import io.rowlock.protocol.message.TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic;
+import java.util.function.Supplier;
+
+/** Authorizes the APIs of transactions. */
+public final class TransactionAuthorization {
+
+    private TransactionAuthorization() {}
+
+    public static AuthorizationRule<AddOffsetsToTxnRequest, AddOffsetsToTxnResponse> addOffsets() {
+        return whole(
+                (access, request) -> checkIdAndGroup(access, request.transactionalId(), request.groupId()),
+                (request, error) -> new AddOffsetsToTxnResponse().setErrorCode(error.code()));
+    }
+
+    public static AuthorizationRule<EndTxnRequest, EndTxnResponse> endTxn() {
+        return whole(
+                (access, request) -> checkTransactionalId(access, WRITE, request.transactionalId()),
+                (request, error) -> new EndTxnResponse().setErrorCode(error.code()));
+    }
+
+    public static AuthorizationRule<TxnOffsetCommitRequest, TxnOffsetCommitResponse> txnOffsetCommit(
+            Supplier<MetadataImage> image) {
+        AuthorizationRule<TxnOffsetCommitRequest, TxnOffsetCommitResponse> ids = whole(
+                (access, request) -> checkIdAndGroup(access, request.transactionalId(), request.groupId()),
+                (request, error) ->
+                        new TxnOffsetCommitResponse().setTopics(map(request.topics(), topic -> failed(topic, error))));
+        AuthorizationRule<TxnOffsetCommitRequest, TxnOffsetCommitResponse> topics = perItem(
+                TxnOffsetCommitRequest::topics,
+                TxnOffsetCommitRequest::setTopics,
+                TxnOffsetCommitResponse::topics,
+                TxnOffsetCommitResponse::setTopics,
+                (access, topic) -> checkTopic(access, READ, image.get(), topic.topicId(), topic.name()),
+                TransactionAuthorization::failed);
+        return both(ids, topics);
+    }
+
+    private static ErrorCode checkIdAndGroup(Access access, String transactionalId, String groupId) {
+        ErrorCode error = checkTransactionalId(access, WRITE, transactionalId);
+        return error == ErrorCode.NONE ? checkGroup(access, READ, groupId) : error;
+    }
+
+    private static TxnOffsetCommitResponseTopic failed(TxnOffsetCommitRequestTopic topic, ErrorCode error) {
+        return new TxnOffsetCommitResponseTopic()
+                .setName(topic.name())
+                .setTopicId(topic.topicId())
+                .setPartitions(map(
+                        topic.partitions(),
+                        partition -> new TxnOffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code())));
+    }
+
+    /** Omits the topics that the client may not describe. */
+    public static AuthorizationRule<DescribeTransactionsRequest, DescribeTransactionsResponse> describeTransactions() {
+        AuthorizationRule<DescribeTransactionsRequest, DescribeTransactionsResponse> ids = perItem(
+                DescribeTransactionsRequest::transactionalIds,
+                DescribeTransactionsRequest::setTransactionalIds,
+                DescribeTransactionsResponse::transactionStates,
+                DescribeTransactionsResponse::setTransactionStates,
+                (access, id) -> checkTransactionalId(access, DESCRIBE, id),
+                (id, error) -> new DescribeTransactionsResponse.TransactionState()
+                        .setTransactionalId(id)
+                        .setErrorCode(error.code()));
+        return both(
+                ids,
+                redacting((access, response) -> response.transactionStates()
+                        .forEach(state -> state.setTopics(state.topics().stream()
+                                .filter(topic -> access.permits(DESCRIBE, ResourceType.TOPIC, topic.topic()))
+                                .toList()))));
+    }
+
+    /** Lists the ids that the client may describe. */
+    public static AuthorizationRule<ListTransactionsRequest, ListTransactionsResponse> listTransactions() {
+        return redacting((access, response) -> response.setTransactionStates(response.transactionStates().stream()
+                .filter(state -> access.permits(DESCRIBE, ResourceType.TRANSACTIONAL_ID, state.transactionalId()))
+                .toList()));
+    }
+}

@@ -1,0 +1,299 @@
+package io.rowlock.broker.transaction;
+
+import io.rowlock.broker.cluster.store.StoreCalls;
+import io.rowlock.broker.group.queue.OperationQueue;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.ProducerEpochs;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.broker.transaction.state.TransactionCommand;
+import io.rowlock.broker.transaction.state.TransactionMachine;
+import io.rowlock.broker.transaction.state.Transition;
+import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loaded transactional ids of a shard. Applies commands, persists the changes, sends the markers of persisted
+ * decisions, and then responds. Confined to the owner.
+ */
+final class TransactionTable {
+
+    private static final System.Logger LOG = System.getLogger(TransactionCoordinator.class.getName());
+
+    /** How long a request waits for markers. */
+    private static final long MARKER_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+    /** How long a request waits for the store. Its change is still persisted afterwards. */
+    private static final long STORE_WAIT_NANOS = Duration.ofSeconds(3).toNanos();
+    /** The next transaction usually makes this write unnecessary. Without it, a successor sends the markers again. */
+    private static final long COMPLETION_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
+    /** The pause before a failed write or abort is repeated. */
+    static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+    private final TransactionShard shard;
+    private final TransactionShard.Shared shared;
+    private final Map<String, TransactionEntry> entries = new LinkedHashMap<>();
+    /** The entries that are not idle. A timer checks their deadlines while there are any. */
+    private final Set<TransactionEntry> active = new LinkedHashSet<>();
+
+    private boolean checkScheduled;
+
+    TransactionTable(TransactionShard shard, TransactionShard.Shared shared) {
+        this.shard = shard;
+        this.shared = shared;
+    }
+
+    /** Returns the persisted state of an id, or null. */
+    @Nullable
+    TransactionSnapshot describe(String id) {
+        TransactionEntry entry = entries.get(id);
+        return entry == null || !isVisible(entry.durable) ? null : entry.durable;
+    }
+
+    List<TransactionSnapshot> list() {
+        return entries.values().stream()
+                .map(entry -> entry.durable)
+                .filter(TransactionTable::isVisible)
+                .toList();
+    }
+
+    private static boolean isVisible(@Nullable TransactionSnapshot state) {
+        return state != null && state.state() != TransactionState.DEAD;
+    }
+
+    /** @param newProducerId an unused producer id, or -1 */
+    void apply(TransactionEntry.Request request, long newProducerId) {
+        String id = request.transactionalId();
+        ErrorCode rejection = shard.checkAvailable(id);
+        if (rejection != ErrorCode.NONE) {
+            request.respond(TransactionResult.failure(rejection));
+            return;
+        }
+        TransactionEntry entry = entries.get(id);
+        TransactionSnapshot before = entry == null ? null : entry.current;
+        Transition transition = new TransactionMachine(
+                        shared.settings(), shared.clock().wallMillis(), slotEpoch(GroupSlots.of(id)), newProducerId)
+                .apply(id, before, request.command());
+        TransactionSnapshot after = transition.state();
+        if (transition.action() == Transition.Action.ALLOCATE_PRODUCER_ID) {
+            applyWithNewProducerId(request);
+        } else if (after == null) {
+            request.respond(TransactionResult.of(transition));
+        } else if (!shared.quota().admits(before, after)) {
+            request.respond(TransactionResult.failure(ErrorCode.POLICY_VIOLATION));
+        } else {
+            TransactionEntry target = entry == null ? add(after) : entry;
+            if (!after.equals(before)) {
+                change(target, after);
+            }
+            target.waiters.add(new TransactionEntry.Waiter(
+                    request, transition.action(), TransactionResult.of(transition), target.version));
+            advance(target);
+        }
+    }
+
+    private void applyWithNewProducerId(TransactionEntry.Request request) {
+        StoreCalls.call(shared.producerIds())
+                .whenComplete((producerId, failure) -> shard.owner().execute(() -> {
+                    if (failure == null) {
+                        apply(request, producerId);
+                    } else {
+                        request.respond(TransactionResult.failure(OperationQueue.TRY_AGAIN));
+                    }
+                }));
+    }
+
+    private TransactionEntry add(TransactionSnapshot state) {
+        TransactionEntry entry = new TransactionEntry(state, now());
+        entries.put(entry.id, entry);
+        shared.quota().record(null, state);
+        return entry;
+    }
+
+    /** Makes a change that must be persisted before any later response. */
+    private void change(TransactionEntry entry, TransactionSnapshot next) {
+        if (next.number() != entry.current.number()) {
+            entry.dueNanos = now() + Duration.ofMillis(next.timeoutMs()).toNanos();
+        }
+        shared.quota().record(entry.current, next);
+        entry.current = next;
+        entry.completionUnwritten = false;
+        entry.version++;
+    }
+
+    void restore(TransactionSnapshot state) {
+        TransactionEntry entry = add(state);
+        entry.durable = state;
+        // The clock of the previous coordinator may have been ahead.
+        long elapsedMs = Math.max(0, shared.clock().wallMillis() - state.startedAtMs());
+        entry.dueNanos = now()
+                + Duration.ofMillis(Math.max(0, state.timeoutMs() - elapsedMs)).toNanos();
+        advance(entry);
+    }
+
+    /** Takes every step that is possible now. Does nothing if the entry was unloaded. */
+    void advance(TransactionEntry entry) {
+        if (entries.get(entry.id) != entry) {
+            return;
+        }
+        if (!entry.isPersisted()) {
+            if (!entry.writing && now() - entry.retryWriteNanos >= 0) {
+                entry.writing = true;
+                shard.queue().add(new TransactionWriteOperation(entry, this));
+            }
+        } else if (entry.current.state().isPrepared() && entry.markers == null) {
+            sendMarkers(entry);
+        }
+        List<TransactionEntry.Waiter> ready = takeReadyWaiters(entry);
+        if (!entry.isIdle()) {
+            active.add(entry);
+            scheduleCheck();
+        } else if (entry.current.state() == TransactionState.DEAD) {
+            remove(entry);
+        } else {
+            active.remove(entry);
+        }
+        for (TransactionEntry.Waiter waiter : ready) {
+            finish(entry, waiter);
+        }
+    }
+
+    private void sendMarkers(TransactionEntry entry) {
+        TransactionSnapshot decided = entry.current;
+        if (decided.partitions().isEmpty()) {
+            complete(entry);
+            return;
+        }
+        entry.markers = shared.markers()
+                .send(decided, shard.owner(), () -> decided.coordinatorEpoch(slotEpoch(entry.slot)), () -> {
+                    entry.markers = null;
+                    complete(entry);
+                    advance(entry);
+                });
+    }
+
+    private void complete(TransactionEntry entry) {
+        TransactionSnapshot complete =
+                TransactionMachine.complete(entry.current, shared.clock().wallMillis());
+        shared.quota().record(entry.current, complete);
+        entry.current = complete;
+        entry.durable = complete;
+        entry.completionUnwritten = true;
+        entry.dueNanos = now() + COMPLETION_DELAY_NANOS;
+    }
+
+    private List<TransactionEntry.Waiter> takeReadyWaiters(TransactionEntry entry) {
+        List<TransactionEntry.Waiter> ready = new ArrayList<>();
+        long now = now();
+        entry.waiters.removeIf(
+                waiter -> isReady(entry, waiter, now - waiter.request().receivedNanos()) && ready.add(waiter));
+        return ready;
+    }
+
+    private static boolean isReady(TransactionEntry entry, TransactionEntry.Waiter waiter, long waitedNanos) {
+        if (waiter.version() > entry.persistedVersion) {
+            return waitedNanos >= STORE_WAIT_NANOS;
+        }
+        return waiter.action() == Transition.Action.RESPOND
+                || !entry.current.state().isPrepared()
+                || waitedNanos >= MARKER_WAIT_NANOS;
+    }
+
+    private void finish(TransactionEntry entry, TransactionEntry.Waiter waiter) {
+        if (waiter.version() > entry.persistedVersion) {
+            waiter.request().respond(TransactionResult.failure(OperationQueue.TRY_AGAIN));
+        } else if (waiter.action() == Transition.Action.RETRY_AFTER_MARKERS
+                && !entry.current.state().isPrepared()) {
+            apply(waiter.request(), ProducerEpochs.NO_PRODUCER_ID);
+        } else {
+            waiter.request().respond(waiter.result());
+        }
+    }
+
+    private void scheduleCheck() {
+        if (!checkScheduled) {
+            checkScheduled = true;
+            shared.scheduler().schedule(CHECK_INTERVAL, () -> shard.owner().execute(this::checkDeadlines));
+        }
+    }
+
+    private void checkDeadlines() {
+        checkScheduled = false;
+        long now = now();
+        for (TransactionEntry entry : List.copyOf(active)) {
+            boolean due = now - entry.dueNanos >= 0;
+            if (due && entry.completionUnwritten) {
+                change(entry, entry.current);
+            } else if (due && entry.current.state() == TransactionState.ONGOING) {
+                entry.dueNanos = now + RETRY_NANOS;
+                abortTimedOut(entry.current);
+            }
+            advance(entry);
+        }
+    }
+
+    private void abortTimedOut(TransactionSnapshot ongoing) {
+        Consumer<TransactionResult> log = result -> {
+            if (result.error() == ErrorCode.NONE) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "Aborted the transaction of transactional id {0} after its timeout of {1,number,#} ms",
+                        ongoing.transactionalId(),
+                        ongoing.timeoutMs());
+            }
+        };
+        apply(
+                new TransactionEntry.Request(
+                        ongoing.transactionalId(), new TransactionCommand.Abort(ongoing.number()), log, now()),
+                ProducerEpochs.NO_PRODUCER_ID);
+    }
+
+    /** Deletes the ids that have been idle for {@code transactional.id.expiration.ms}. */
+    void expireIds() {
+        long nowMs = shared.clock().wallMillis();
+        for (TransactionEntry entry : List.copyOf(entries.values())) {
+            if (entry.isIdle()
+                    && nowMs - entry.current.updatedAtMs() >= shared.settings().idExpirationMs()) {
+                change(entry, entry.current.finished(TransactionState.DEAD, nowMs));
+                advance(entry);
+            }
+        }
+    }
+
+    /** Unloads the ids of {@code slots}. Their waiting requests fail with {@code error}. */
+    void unload(Set<Integer> slots, ErrorCode error) {
+        for (TransactionEntry entry : List.copyOf(entries.values())) {
+            if (slots.contains(entry.slot)) {
+                remove(entry);
+                if (entry.markers != null) {
+                    entry.markers.cancel();
+                }
+                entry.waiters.forEach(waiter -> waiter.request().respond(TransactionResult.failure(error)));
+            }
+        }
+    }
+
+    private void remove(TransactionEntry entry) {
+        entries.remove(entry.id);
+        active.remove(entry);
+        shared.quota().record(entry.current, null);
+    }
+
+    private long slotEpoch(int slot) {
+        return Objects.requireNonNull(shard.epoch(slot), "a loaded slot is held");
+    }
+
+    long now() {
+        return shared.clock().monotonicNanos();
+    }
+}

@@ -1,0 +1,23 @@
+package io.rowlock.broker.group.store;
+
+import io.rowlock.broker.cluster.FixedRandom;
+import io.rowlock.broker.cluster.ManualTime;
+import org.junit.jupiter.api.BeforeEach;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
+
+class InMemoryTransactionStoreTest extends TransactionStoreContract {
+
+    private final ManualTime time = new ManualTime();
+    private final InMemoryMetadataStore metadata = new InMemoryMetadataStore(time, new FixedRandom());
+    private final InMemoryGroupStore groups = new InMemoryGroupStore(metadata, time);
+
+    @BeforeEach
+    void fillTheCluster() { createNodeAndTopic(); }
+
+    @Override
+    protected MetadataStore metadata() { return metadata; }
+
+    @Override
+    protected GroupStore groups() { return groups; }
+}

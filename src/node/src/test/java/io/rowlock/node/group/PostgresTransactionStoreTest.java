@@ -1,0 +1,85 @@
+package io.rowlock.node.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.node.metadata.PostgresResource;
+import jakarta.inject.Inject;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.group.store.GroupStore;
+import java.util.List;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.node.metadata.PostgresMetadataStore;
+import java.sql.SQLException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import io.rowlock.node.metadata.TestDatabase;
+import io.rowlock.node.metadata.Transaction;
+import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.broker.group.store.TransactionStore;
+import io.rowlock.broker.group.store.TransactionStoreContract;
+import io.rowlock.testkit.wait.Wait;
+
+/** The contract, and both orders of the race between a decision and pending offsets. */
+@QuarkusTest
+@QuarkusTestResource(PostgresResource.class)
+class PostgresTransactionStoreTest extends TransactionStoreContract {
+
+    private final AgroalDataSource dataSource;
+    private final PostgresMetadataStore metadata;
+    private final PostgresGroupStore groups;
+
+    @Inject
+    PostgresTransactionStoreTest(AgroalDataSource dataSource, PostgresMetadataStore metadata, PostgresGroupStore groups) {
+        this.dataSource = dataSource;
+        this.metadata = metadata;
+        this.groups = groups;
+    }
+
+    @BeforeEach
+    void resetTheCluster() throws SQLException {
+        TestDatabase.empty(dataSource);
+        createNodeAndTopic();
+    }
+
+    @Override
+    protected MetadataStore metadata() { return metadata; }
+
+    @Override
+    protected GroupStore groups() { return groups; }
+
+    /** Without the share lock, the offsets would be accepted and stay pending. */
+    @Test
+    void offsetsThatArriveDuringTheDecisionAreRejected() throws SQLException {
+        write(1, TransactionState.ONGOING);
+        List<TransactionSnapshot> decision = List.of(state(1, TransactionState.PREPARE_COMMIT));
+        CompletionStage<TransactionStore.PendingResult> late = Transaction.run(dataSource, connection -> {
+            TransactionRows.write(connection, held, decision);
+            PendingOffsetRows.resolve(connection, decision);
+            return blocked(groups.transactions().addPendingOffsets(held, List.of(offsets(1, 10))));
+        });
+        assertThat(Wait.result(late).accepted()).isEmpty();
+        assertThat(fetch()).isEmpty();
+    }
+
+    /** A decision in a single statement would not see the offsets. */
+    @Test
+    void aDecisionAppliesTheOffsetsThatItWaitedFor() throws SQLException {
+        write(1, TransactionState.ONGOING);
+        CompletionStage<Set<Integer>> decision = Transaction.run(dataSource, connection -> {
+            PendingOffsetRows.add(connection, held, List.of(offsets(1, 10)));
+            return blocked(groups.transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT))));
+        });
+        assertThat(Wait.result(decision)).isEmpty();
+        assertThat(fetch()).containsExactly(10L);
+    }
+
+    private <T> CompletionStage<T> blocked(CompletionStage<T> call) {
+        String waiting = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'rowlock-coordinator' AND wait_event_type = 'Lock'";
+        Wait.until("the statement waits for a lock", () -> TestDatabase.ask(dataSource, waiting).equals("1"));
+        return call;
+    }
+}
