@@ -122,7 +122,7 @@ public final class RunningBroker {
                 config.nodeId(),
                 dependencies.metadata()::image,
                 () -> peerListeners.stream()
-                        .mapToInt(KafkaListener::admittedConnections)
+                        .mapToInt(KafkaListener::connectedNodes)
                         .sum(),
                 gate.guard(ports.scheduler()));
         this.health = new BrokerHealth(

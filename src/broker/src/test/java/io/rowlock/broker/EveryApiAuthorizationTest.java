@@ -31,26 +31,32 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import io.rowlock.protocol.message.InitProducerIdRequest;
+import java.util.stream.IntStream;
+import io.rowlock.protocol.message.ListTransactionsRequest;
+import io.rowlock.protocol.message.ListTransactionsResponse;
+import org.junit.jupiter.api.Test;
 
 /** Every version of every advertised API requires Kafka's rights. A new API fails here until {@link GuardedRequests} has it. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryApiAuthorizationTest {
 
-    /** These never return an authorization error. {@link AuthorizationTest} covers what the last two omit. */
+    /** These never return an authorization error. {@link AuthorizationTest} covers what DescribeCluster and ListGroups omit. */
     private static final Set<ApiKey> NEVER_DENIED = Set.of(
             ApiKey.API_VERSIONS,
             ApiKey.SASL_HANDSHAKE,
             ApiKey.SASL_AUTHENTICATE,
             ApiKey.DESCRIBE_CLUSTER,
-            ApiKey.LIST_GROUPS);
+            ApiKey.LIST_GROUPS, ApiKey.LIST_TRANSACTIONS);
 
     private static final Map<ResourceType, ErrorCode> DENIALS = Map.of(
             ResourceType.TOPIC, ErrorCode.TOPIC_AUTHORIZATION_FAILED,
             ResourceType.GROUP, ErrorCode.GROUP_AUTHORIZATION_FAILED,
+            ResourceType.TRANSACTIONAL_ID, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
             ResourceType.CLUSTER, ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
 
-    private static final Pattern ERROR_FIELD = Pattern.compile("\\berrorCode=(-?\\d+)");
+    private static final Pattern ERROR_FIELD = Pattern.compile("\\b(?:e|partitionE)rrorCode=(-?\\d+)");
 
     private SecuredBroker secured;
     private BrokerClient client;
@@ -80,13 +86,20 @@ class EveryApiAuthorizationTest {
         ApiKey api = key(advertised);
         GuardedRequests requests = newTopicAndGroup();
         String before = state(requests);
-        List<Acl> rights = requests.of(api, advertised.maxVersion()).rights();
-        for (int granted = 0; granted < rights.size(); granted++) {
+        Map<List<Acl>, List<Integer>> versionsByRights = IntStream.rangeClosed(api.lowestVersion(), advertised.maxVersion()).boxed()
+ .collect(Collectors.groupingBy(version -> requests.of(api, version).rights()));
+for (Map.Entry<List<Acl>, List<Integer>> each : versionsByRights.entrySet()) { assertDenied(api, requests, each.getKey(), each.getValue()); }
+secured.open();
+assertThat(state(requests)).isEqualTo(before);
+}
+
+private void assertDenied(ApiKey api, GuardedRequests requests, List<Acl> rights, List<Integer> versions) throws IOException {
+for (int granted = 0; granted < rights.size(); granted++) {
             Acl missing = rights.get(granted);
-            for (List<Acl> acls : List.of(rights.subList(0, granted), nearlyEnough(rights, missing))) {
+            for (List<Acl> acls : List.of(rights.subList(0, granted), nearlyEnough(api, rights, missing))) {
                 secured.enforce(acls.toArray(Acl[]::new));
                 long metadataVersion = secured.metadataVersion();
-                for (int version = api.lowestVersion(); version <= advertised.maxVersion(); version++) {
+                for (int version : versions) {
                     ApiMessage response =
                             client.ask(api, version, requests.of(api, version).request());
                     if (response instanceof DescribeLogDirsResponse dirs && version < 3) {
@@ -99,15 +112,11 @@ class EveryApiAuthorizationTest {
                                 .containsExactly(DENIALS.get(missing.resourceType()));
                     }
                 }
-                assertThat(secured.metadataVersion()).isEqualTo(metadataVersion);
-            }
-        }
-        secured.open();
-        assertThat(state(requests)).isEqualTo(before);
+                assertThat(secured.metadataVersion()).isEqualTo(metadataVersion); } }
     }
 
     /** Allows everything on each type in {@code rights}, and denies the one operation. */
-    private static List<Acl> nearlyEnough(List<Acl> rights, Acl missing) {
+    private static List<Acl> nearlyEnough(ApiKey api, List<Acl> rights, Acl missing) {
         Acl denial = new Acl(
                 missing.resourceType(),
                 PatternType.LITERAL,
@@ -116,11 +125,13 @@ class EveryApiAuthorizationTest {
                 "*",
                 missing.operation(),
                 Permission.DENY);
-        return Stream.concat(
-                        rights.stream()
+        // ClusterAction would replace Alter for WriteTxnMarkers.
+Stream<Acl> substitutes = api == ApiKey.WRITE_TXN_MARKERS
+ ? Stream.of(new Acl(ResourceType.CLUSTER, PatternType.LITERAL, missing.resourceName(), "User:*", "*", AclOperation.CLUSTER_ACTION, Permission.DENY)) : Stream.of();
+return Stream.concat( rights.stream()
                                 .map(right -> SecuredBroker.allow(
                                         AclOperation.ALL, right.resourceType(), right.resourceName())),
-                        Stream.of(denial))
+                        Stream.concat(Stream.of(denial), substitutes))
                 .toList();
     }
 
@@ -174,4 +185,13 @@ class EveryApiAuthorizationTest {
                 .findFirst()
                 .orElseThrow();
     }
+
+@Test
+void listTransactionsOmitsIdsThatTheClientMayNotDescribe() throws IOException {
+ secured.open();
+ for (String id : List.of("visible", "hidden")) { client.ask(ApiKey.INIT_PRODUCER_ID, 5, new InitProducerIdRequest().setTransactionalId(id).setTransactionTimeoutMs(1)); }
+ secured.enforce(SecuredBroker.allow(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, "visible"));
+ ListTransactionsResponse listed = (ListTransactionsResponse) client.ask(ApiKey.LIST_TRANSACTIONS, 2, new ListTransactionsRequest());
+ assertThat(listed.transactionStates()).extracting(ListTransactionsResponse.TransactionState::transactionalId).containsExactly("visible");
+}
 }

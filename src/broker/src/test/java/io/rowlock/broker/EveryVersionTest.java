@@ -124,7 +124,7 @@ class EveryVersionTest {
 
     /** With what sibling classes ask. */
     private static final Set<ApiKey> ADVERTISED = Stream.of(
-                    SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS, AclApisTest.SERVED, QuotaTest.SERVED)
+                    SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS, AclApisTest.SERVED, QuotaTest.SERVED, TransactionVersionsTest.SERVED)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 
@@ -567,9 +567,7 @@ class EveryVersionTest {
                     version,
                     new InitProducerIdRequest()
                             .setTransactionalId(transactionalId)
-                            .setTransactionTimeoutMs(1));
-            assertThat(refused.errorCode())
-                    .isEqualTo((transactionalId.isEmpty() ? ErrorCode.INVALID_REQUEST : ErrorCode.UNSUPPORTED_VERSION)
+                            .setTransactionTimeoutMs(0)); assertThat(refused.errorCode()) .isEqualTo((transactionalId.isEmpty() ? ErrorCode.INVALID_REQUEST : ErrorCode.INVALID_TRANSACTION_TIMEOUT)
                             .code());
             assertThat(refused.producerId()).isEqualTo(-1);
         }

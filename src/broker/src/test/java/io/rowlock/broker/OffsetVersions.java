@@ -79,23 +79,15 @@ final class OffsetVersions {
         assertThat(found.host()).isEqualTo("127.0.0.1");
         assertThat(found.port()).isEqualTo(port);
         if (version >= 1) {
-            for (int type = 1; type <= 3; type++) {
+            assertThat(coordinator(version, 1, "transactional id").nodeId()).isEqualTo(1);
+for (int type = 2; type <= 3; type++) {
                 Coordinator refused = coordinator(version, type, "group");
-                assertThat(refused.errorCode()).isEqualTo(refusal(version, type).code());
+                assertThat(refused.errorCode()).isEqualTo((type == 2 ? ErrorCode.UNSUPPORTED_VERSION : ErrorCode.INVALID_REQUEST).code());
                 assertThat(refused.errorMessage())
                         .startsWith(type == 3 ? "Unknown coordinator key type 3" : "There are no ");
                 assertThat(refused.nodeId()).isEqualTo(-1);
             }
         }
-    }
-
-    /** Who asks for one transaction at a time may be librdkafka, which takes no other error for final. */
-    private static ErrorCode refusal(int version, int type) {
-        return switch (type) {
-            case 1 -> version < 4 ? ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED : ErrorCode.UNSUPPORTED_VERSION;
-            case 2 -> ErrorCode.UNSUPPORTED_VERSION;
-            default -> ErrorCode.INVALID_REQUEST;
-        };
     }
 
     // OffsetCommit

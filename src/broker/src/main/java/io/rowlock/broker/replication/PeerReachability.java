@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Waits, after a start, until the other nodes have connected to this node. They may still resolve its name to an old
  * address, and it could then not acknowledge {@code acks=all} writes as a leader.
  *
- * <p>It expects one connection from each active node that {@linkplain WatchedPeers watches} this one. Thread-safe.
+ * <p>It expects a connection from each active node that {@linkplain WatchedPeers watches} this one. Thread-safe.
  */
 public final class PeerReachability {
 
@@ -28,15 +28,15 @@ public final class PeerReachability {
 
     private final int nodeId;
     private final Supplier<MetadataImage> image;
-    private final IntSupplier connections;
+    private final IntSupplier connectedNodes;
     private final Scheduler scheduler;
     private final CompletableFuture<Void> reached = new CompletableFuture<>();
 
-    /** @param connections the number of open connections on the peer listener */
-    public PeerReachability(int nodeId, Supplier<MetadataImage> image, IntSupplier connections, Scheduler scheduler) {
+    /** @param connectedNodes the number of distinct nodes that are connected to the peer listener */
+    public PeerReachability(int nodeId, Supplier<MetadataImage> image, IntSupplier connectedNodes, Scheduler scheduler) {
         this.nodeId = nodeId;
         this.image = image;
-        this.connections = connections;
+        this.connectedNodes = connectedNodes;
         this.scheduler = scheduler;
     }
 
@@ -76,7 +76,7 @@ public final class PeerReachability {
                 .map(NodeInfo::id)
                 .sorted()
                 .toList();
-        int connected = connections.getAsInt();
+        int connected = connectedNodes.getAsInt();
         return connected >= expected.size()
                 ? null
                 : "only " + connected + " of the nodes " + expected + " have connected to this node";

@@ -80,8 +80,7 @@ final class ClientConnection implements RequestHandler {
             ListenerSecurity security,
             @Nullable Authenticator authenticator,
             @Nullable QuotaManager quotas,
-            PendingLogins pendingLogins,
-            ApiTable apis,
+            PendingLogins pendingLogins, PeerLogins peerLogins, ApiTable apis,
             RequestMetrics metrics,
             BoundedLog log) {
         this.connection = connection;
@@ -98,7 +97,7 @@ final class ClientConnection implements RequestHandler {
                         connection,
                         Objects.requireNonNull(authenticator).peers(),
                         authenticator.settings().timeout(),
-                        this::admit)
+                        peerLogins, this::admit)
                 : null;
         this.throttle = quotas == null ? null : new ConnectionThrottle(connection, quotas);
         this.sasl = security.protocol().usesSasl()

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaListener {
     private final TcpServer server;
     private final PendingLogins pendingLogins;
+private final PeerLogins peerLogins = new PeerLogins();
 
     /**
      * @param name as in the configuration, such as {@code client}
@@ -42,7 +43,7 @@ public final class KafkaListener {
         this.pendingLogins = pending;
         this.server = new TcpServer(vertx, settings, shared, security.tls(), connection -> {
             ClientConnection client = new ClientConnection(
-                    connection, name, kind, security, authenticator, quotas, pending, apis, metrics, shared.log());
+                    connection, name, kind, security, authenticator, quotas, pending, peerLogins, apis, metrics, shared.log());
             return security.tls() == null ? client : new TlsAuthentication(connection, client, kind, audit);
         });
     }
@@ -60,9 +61,9 @@ public final class KafkaListener {
         return server.connections();
     }
 
-    /** The open connections, without those that still have to authenticate. */
-    public int admittedConnections() {
-        return Math.max(0, connections() - pendingLogins.size());
+    /** The number of nodes connected to a peer listener. A node that needs no login has only 1 connection. */
+public int connectedNodes() {
+        return Math.max(0, connections() - pendingLogins.size() - peerLogins.repeated());
     }
 
     /** See {@link TcpServer#closeConnections}. */

@@ -48,12 +48,14 @@ final class PeerSession {
     private final PeerAuthenticator authenticator;
     private final PeerLogin login;
     private final Duration timeout;
-    private final Runnable onAuthenticated;
+    private final PeerLogins logins;
+private final Runnable onAuthenticated;
     private Scheduler.Timer deadline;
     private boolean failed;
 
     PeerSession(
-            ServerConnection connection, PeerAuthenticator authenticator, Duration timeout, Runnable onAuthenticated) {
+            ServerConnection connection, PeerAuthenticator authenticator, Duration timeout, PeerLogins logins, Runnable onAuthenticated) {
+this.logins = logins;
         this.onAuthenticated = onAuthenticated;
         this.connection = connection;
         this.authenticator = authenticator;
@@ -109,7 +111,8 @@ final class PeerSession {
         if (login.isComplete()) {
             deadline.cancel();
             connection.limitFrames(Integer.MAX_VALUE);
-            onAuthenticated.run();
+            logins.add(login.nodeId());
+onAuthenticated.run();
         }
         exchange.respond(new Reply(version, correlationId, response));
         if (failed) {
@@ -152,7 +155,7 @@ final class PeerSession {
         authenticator.recordFailure(connection.remoteAddress(), login.nodeId(), reason);
     }
 
-    void closed() {
-        deadline.cancel();
+    void closed() { deadline.cancel();
+if (login.isComplete()) { logins.remove(login.nodeId()); }
     }
 }

@@ -50,6 +50,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
+import io.rowlock.broker.cluster.image.MetadataImage;
 
 /**
  * Runs a node's coordinator on simulated owners and time, with a store that can inject faults. Several nodes can share
@@ -97,7 +99,10 @@ final class CoordinatorFixture {
     /** Whether the process is suspended, as by SIGSTOP. */
     boolean paused;
 
-    private final SimRandom random;
+    /** Runs before each start, to add other users of the slots. */
+BiConsumer<GroupCoordinator, List<OwnerExecutor>> beforeStart = (coordinator, owners) -> {};
+
+private final SimRandom random;
     final FaultyGroupStore store;
     private final World world;
     private final InMemoryMetadataStore metadata;
@@ -197,7 +202,8 @@ final class CoordinatorFixture {
                 List.<OwnerExecutor>copyOf(fresh),
                 new GroupShard.Ports(new BreakableClock(), scheduler, random),
                 limits);
-        running = started;
+        beforeStart.accept(started, List.copyOf(fresh));
+running = started;
         loaded = false;
         paused = false;
         registerAgain();
@@ -561,4 +567,6 @@ final class CoordinatorFixture {
             return clock.monotonicNanos();
         }
     }
+
+MetadataImage image() { return MetadataImage.EMPTY.apply(metadata.changesSince(0).toCompletableFuture().join()); }
 }

@@ -20,20 +20,6 @@ final class AdminRefusals {
         Collection<? extends KafkaFuture<?>> on(Admin admin, TopicPartition at);
     }
 
-    private static final Map<String, Call> TRANSACTIONS = Map.of(
-            "abortTransaction",
-            (admin, at) -> List.of(admin.abortTransaction(new AbortTransactionSpec(at, 1, (short) 0, 0))
-                    .all()),
-            "describeTransactions",
-            (admin, at) -> List.of(admin.describeTransactions(List.of("any")).description("any")),
-            "fenceProducers",
-            (admin, at) ->
-                    admin.fenceProducers(List.of("any")).fencedProducers().values(),
-            "forceTerminateTransaction",
-            (admin, at) -> List.of(admin.forceTerminateTransaction("any").result()),
-            "listTransactions",
-            (admin, at) -> List.of(admin.listTransactions().all()));
-
     private static final Map<String, Call> NEWER_GROUPS = Map.of(
             "alterShareGroupOffsets",
             (admin, at) ->
@@ -78,7 +64,7 @@ final class AdminRefusals {
     private AdminRefusals() {}
 
     static Optional<Call> of(String method) {
-        return List.of(TRANSACTIONS, NEWER_GROUPS, SECURITY, CONTROLLERS).stream()
+        return List.of(NEWER_GROUPS, SECURITY, CONTROLLERS).stream()
                 .filter(calls -> calls.containsKey(method))
                 .map(calls -> calls.get(method))
                 .findFirst();

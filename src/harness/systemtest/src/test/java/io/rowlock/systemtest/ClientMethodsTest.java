@@ -17,6 +17,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -149,21 +151,19 @@ class ClientMethodsTest {
                 .endsWith("/kafka-clients-" + VERSION + ".jar");
     }
 
-    /** Once the first method is rejected, so is every other method of a transactional producer. */
     @Test
-    void transactions() {
-        assumeTrue(Target.current() == Target.ROWLOCK);
-        try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of("transactional.id", "any"));
-                Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("group.id", "any"))) {
-            assertThatThrownBy(producer::initTransactions)
-                    .isInstanceOf(KafkaException.class)
-                    .hasMessageContaining("There are no transactions");
-            assertThatThrownBy(producer::beginTransaction).isInstanceOf(KafkaException.class);
-            assertThatThrownBy(() -> producer.sendOffsetsToTransaction(
-                            Map.of(partition, new OffsetAndMetadata(0)), consumer.groupMetadata()))
-                    .isInstanceOf(KafkaException.class);
-            assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
-            assertThatThrownBy(producer::abortTransaction).isInstanceOf(KafkaException.class);
-        }
+void transactions() {
+ try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of("transactional.id", Clients.uniqueName("methods")));
+      Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("group.id", Clients.uniqueName("methods")))) {
+  producer.initTransactions();
+  producer.beginTransaction();
+  producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), null, new byte[1]));
+  producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(1)), consumer.groupMetadata());
+  producer.commitTransaction();
+  producer.beginTransaction();
+  producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(2)), consumer.groupMetadata());
+  producer.abortTransaction();
+  assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
+ }
     }
 }

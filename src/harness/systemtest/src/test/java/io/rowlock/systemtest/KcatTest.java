@@ -143,12 +143,9 @@ class KcatTest {
     }
 
     @Test
-    void transactionsAreRejectedWithAReason(ServerProcess server) {
-        assumeTrue(Target.current() == Target.ROWLOCK);
-        List<String> command =
-                List.of("kcat", "-m", "60", "-b", server.bootstrap(), "-P", "-t", "any", "-X", "transactional.id=any");
-        CommandResult refused = CommandResult.of(command, "one\n");
-        assertThat(refused.exitCode()).isNotZero();
-        assertThat(refused.err()).contains("There are no transactions");
+    void producesInATransaction(ServerProcess server) {
+String topic = Clients.topic(server, "kcat-transaction", 1, Map.of());
+kcat(server, "one\n", "-P", "-t", topic, "-X", "transactional.id=" + topic);
+assertThat(kcat(server, "", "-C", "-t", topic, "-e").out()).contains("one");
     }
 }

@@ -10,16 +10,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 final class NotServedApis {
     static final Map<String, List<ApiKeys>> BY_REASON = Map.ofEntries(
             entry(
-                    "transactions are not supported",
-                    List.of(
-                            ApiKeys.ADD_PARTITIONS_TO_TXN,
-                            ApiKeys.ADD_OFFSETS_TO_TXN,
-                            ApiKeys.END_TXN,
-                            ApiKeys.WRITE_TXN_MARKERS,
-                            ApiKeys.TXN_OFFSET_COMMIT,
-                            ApiKeys.DESCRIBE_TRANSACTIONS,
-                            ApiKeys.LIST_TRANSACTIONS)),
-            entry(
                     "the consumer group protocol (KIP-848) is not supported; use the classic protocol",
                     List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE)),
             entry(

@@ -51,13 +51,4 @@ class NotServedTest {
             consumer.close(Duration.ZERO);
         }
     }
-
-    @Test
-    void transactions(ServerProcess server) {
-        try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of("transactional.id", "t"))) {
-            assertThatThrownBy(producer::initTransactions)
-                    .isInstanceOf(KafkaException.class)
-                    .hasMessageContaining("There are no transactions");
-        }
-    }
 }

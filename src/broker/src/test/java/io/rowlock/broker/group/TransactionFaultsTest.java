@@ -1,0 +1,99 @@
+package io.rowlock.broker.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.rowlock.broker.transaction.state.TransactionCommand.Init;
+import io.rowlock.broker.transaction.state.TransactionCommand.Add;
+import io.rowlock.broker.transaction.state.TransactionCommand.End;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import java.util.List;
+import io.rowlock.broker.transaction.peer.MarkerSender;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.rowlock.broker.cluster.image.PartitionId;
+import org.junit.jupiter.api.Test;
+import io.rowlock.broker.transaction.state.TransactionCommand;
+import io.rowlock.broker.transaction.TransactionCoordinator;
+import io.rowlock.broker.partition.transaction.TransactionMarker;
+import io.rowlock.broker.config.TransactionSettings;
+import java.util.UUID;
+
+/** The transaction coordinator on the slots of a group coordinator, with store faults and slow leaders. */
+class TransactionFaultsTest {
+
+    private static final PartitionId PARTITION = new PartitionId(CoordinatorFixture.TOPIC, 0);
+    private static final short EPOCH = 0;
+
+    private final CoordinatorFixture node = new CoordinatorFixture();
+    private final List<TransactionMarker> markers = new ArrayList<>();
+    private ErrorCode leaderResponse = ErrorCode.NONE;
+    private @Nullable TransactionCoordinator coordinator;
+
+    @BeforeEach
+    void beginATransaction() {
+        MarkerSender sender = new MarkerSender((leader, partition, leaderEpoch, marker) -> {
+            markers.add(marker);
+            return CompletableFuture.completedFuture(leaderResponse);
+        }, node::image, () -> CompletableFuture.completedFuture(null), node.scheduler);
+        node.beforeStart = (groups, owners) -> coordinator = new TransactionCoordinator(new TransactionSettings(60_000, 600_000, Duration.ofMinutes(1), 1, 10), node.store, groups.slotManager(), owners, () -> CompletableFuture.completedFuture(7L), sender, node.clock, node.scheduler);
+                node.start();
+        Objects.requireNonNull(coordinator).start();
+        assertThat(submit("t", new Init(60_000, -1, (short) -1))).containsExactly(ErrorCode.NONE);
+        assertThat(submit("t", new Add(7, EPOCH, List.of(PARTITION, new PartitionId(new UUID(9, 9), 0))))).containsExactly(ErrorCode.NONE);
+    }
+
+    private List<ErrorCode> submit(String id, TransactionCommand command) {
+        List<ErrorCode> responses = new ArrayList<>();
+        Objects.requireNonNull(coordinator).submit(id, command, Runnable::run, result -> responses.add(result.error()));
+        node.run();
+        return responses;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CUT", "RESPONSE_LOST", "LATE", "TIMED_OUT"})
+    void aDecisionWithAnUnknownOutcomeSendsNoMarkerAndIsNeverReversed(FaultyGroupStore.Line fault) {
+        node.store.line = fault;
+        List<ErrorCode> commit = submit("t", new End(7, EPOCH, true, true));
+        node.elapse(Duration.ofSeconds(70));
+        assertThat(commit).containsExactly(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+        assertThat(markers).isEmpty();
+        node.store.heal();
+        node.elapse(Duration.ofSeconds(10));
+        node.store.land();
+        assertThat(markers).extracting(TransactionMarker::commit).containsExactly(true);
+        assertThat(submit("t", new End(7, EPOCH, true, true))).containsExactly(ErrorCode.NONE);
+    }
+
+    @Test
+    void aSlowLeaderDelaysRequestsBrieflyAndTheSuccessorFinishes() {
+        leaderResponse = ErrorCode.NOT_ENOUGH_REPLICAS;
+        List<ErrorCode> commit = submit("t", new End(7, EPOCH, true, false));
+        List<ErrorCode> next = submit("t", new Add(7, EPOCH, List.of(PARTITION)));
+        assertThat(commit).isEmpty();
+        node.elapse(Duration.ofMillis(1_100));
+        assertThat(commit).containsExactly(ErrorCode.NONE);
+        assertThat(next).containsExactly(ErrorCode.CONCURRENT_TRANSACTIONS);
+        node.start();
+        List<ErrorCode> held = submit("t", new Add(7, EPOCH, List.of(PARTITION)));
+        leaderResponse = ErrorCode.NONE;
+        node.elapse(Duration.ofMillis(100));
+        assertThat(held).containsExactly(ErrorCode.NONE);
+        assertThat(markers.get(markers.size() - 1).coordinatorEpoch()).isGreaterThan(markers.get(0).coordinatorEpoch());
+    }
+
+    @Test
+    void aTimeoutAbortsAndExpiryMakesRoomForAnotherId() {
+        Init init = new Init(1, -1, (short) -1);
+        assertThat(submit("other", init)).containsExactly(ErrorCode.POLICY_VIOLATION);
+        node.elapse(Duration.ofSeconds(61));
+        assertThat(markers).extracting(TransactionMarker::commit).containsExactly(false);
+        node.elapse(Duration.ofMinutes(12));
+        assertThat(submit("t", new End(7, EPOCH, false, true))).containsExactly(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+        assertThat(submit("other", init)).containsExactly(ErrorCode.NONE);
+    }
+}
