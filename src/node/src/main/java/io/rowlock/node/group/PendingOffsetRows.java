@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The SQL that adds the pending offsets of transactions, and applies decisions to them. */
 final class PendingOffsetRows {
@@ -46,6 +48,11 @@ final class PendingOffsetRows {
                 SELECT topic_id FROM rowlock.topic WHERE topic_id = ANY (ARRAY(SELECT topic_id FROM accepted))
                 ORDER BY topic_id
                 FOR KEY SHARE
+            ), positioned AS MATERIALIZED (
+                SELECT place FROM accepted AS a
+                WHERE EXISTS (
+                    SELECT FROM rowlock.current_position AS p
+                    WHERE p.group_id = a.group_id AND p.topic_id = a.topic_id AND p.partition_index = a.partition_index OFFSET 0)
             ), new_group AS (
                 INSERT INTO rowlock.consumer_group (group_id, slot)
                 SELECT DISTINCT group_id, slot FROM accepted ORDER BY group_id
@@ -64,6 +71,7 @@ final class PendingOffsetRows {
                     ) + (request + 1) * interval '1 microsecond'
                 FROM accepted AS a
                 JOIN live_topic USING (topic_id)
+                WHERE place NOT IN (SELECT place FROM positioned)
                 ORDER BY group_id, topic_id, partition_index, producer_id, place DESC
                 ON CONFLICT (group_id, topic_id, partition_index, producer_id) DO UPDATE
                 SET pending_offset = excluded.pending_offset,
@@ -74,7 +82,8 @@ final class PendingOffsetRows {
             SELECT
                 ARRAY(SELECT slot::integer FROM owned),
                 ARRAY(SELECT DISTINCT request FROM accepted),
-                ARRAY(SELECT topic_id FROM accepted EXCEPT SELECT topic_id FROM live_topic)
+                ARRAY(SELECT topic_id FROM accepted EXCEPT SELECT topic_id FROM live_topic),
+                ARRAY(SELECT place::integer - 1 FROM positioned)
             """;
 
     /**
@@ -126,7 +135,7 @@ final class PendingOffsetRows {
             }
         }
         try (PreparedStatement add = connection.prepareStatement(ADD)) {
-            SlotRows.bind(
+            SlotRows.bindAll(
                     add,
                     held,
                     UnnestColumns.ints(rows, Row::index),
@@ -151,8 +160,7 @@ final class PendingOffsetRows {
                 Set<Integer> lost = new HashSet<>(held.keySet());
                 lost.removeAll(Set.of((Integer[]) result.getArray(1).getArray()));
                 return new TransactionStore.PendingResult(
-                        lost, Set.of((Integer[]) result.getArray(2).getArray()), Set.of((UUID[])
-                                result.getArray(3).getArray()));
+                        lost, Set.of((Integer[]) result.getArray(2).getArray()), Set.of((UUID[]) result.getArray(3).getArray()), Stream.of((Integer[]) result.getArray(4).getArray()).map(place -> rows.get(place).commit().key()).collect(Collectors.toSet()));
             }
         }
     }

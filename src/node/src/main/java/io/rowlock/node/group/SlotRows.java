@@ -173,8 +173,14 @@ final class SlotRows {
         }
     }
 
-    /** Sets the first 2 parameters to slots and their epochs, and the next ones to {@code more}. */
-    static void bind(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
+    /** Like {@link #bind}, and sets the next parameters to {@code more}. */
+static void bindAll(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
+ bind(write, held);
+ for (int i = 0; i < more.length; i++) { write.setObject(3 + i, more[i]); }
+}
+
+/** Sets the first two parameters to slots and their epochs. */
+static void bind(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
         short[] slots = new short[held.size()];
         long[] epochs = new long[held.size()];
         int i = 0;
@@ -184,9 +190,6 @@ final class SlotRows {
         }
         write.setObject(1, slots);
         write.setObject(2, epochs);
-        for (int next = 0; next < more.length; next++) {
-            write.setObject(3 + next, more[next]);
-        }
     }
 
     /** Runs a statement that returns the slots still held, and returns the other slots of {@code held}. */

@@ -133,7 +133,7 @@ final class TransactionRows {
     static Set<Integer> write(Connection connection, Map<Integer, Long> held, List<TransactionSnapshot> rows)
             throws SQLException {
         try (PreparedStatement write = connection.prepareStatement(WRITE)) {
-            SlotRows.bind(
+            SlotRows.bindAll(
                     write,
                     held,
                     UnnestColumns.groupIds(rows, TransactionSnapshot::transactionalId),

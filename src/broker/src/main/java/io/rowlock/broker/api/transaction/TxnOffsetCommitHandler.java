@@ -57,10 +57,7 @@ record TxnOffsetCommitHandler(
         }
         Consumer<OffsetCommitResult> respond = result -> {
             for (Valid each : valid) {
-                boolean deleted =
-                        result.missingTopics().contains(each.commit().key().topicId());
-                each.result()
-                        .setErrorCode((deleted ? unknownTopic(version) : forVersion(result.error(), version)).code());
+each.result().setErrorCode(errorOf(each.commit().key(), result, version).code());
             }
             reply.accept(response);
         };
@@ -126,7 +123,12 @@ record TxnOffsetCommitHandler(
                 .setPartitions(results);
     }
 
-    /** The client must retry here, instead of looking for another group coordinator. */
+    private static ErrorCode errorOf(OffsetKey key, OffsetCommitResult result, short version) {
+ if (result.missingTopics().contains(key.topicId())) { return unknownTopic(version); }
+ return result.positions().contains(key) ? ErrorCode.POLICY_VIOLATION : forVersion(result.error(), version);
+}
+
+/** The client must retry here, instead of looking for another group coordinator. */
     private static ErrorCode fromTransactionCoordinator(ErrorCode error) {
         return switch (error) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, CONCURRENT_TRANSACTIONS ->

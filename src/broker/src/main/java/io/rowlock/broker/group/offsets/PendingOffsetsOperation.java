@@ -58,7 +58,7 @@ public final class PendingOffsetsOperation extends StoreOperation {
                         held, operations.stream().map(each -> each.request).toList())
                 .thenApply(stored -> {
                     for (int index : stored.accepted()) {
-                        operations.get(index).result = new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics());
+                        operations.get(index).result = new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics(), stored.positions());
                     }
                     return stored.lostSlots();
                 });

@@ -83,7 +83,7 @@ final class InMemoryTransactionStore implements TransactionStore {
             Map<Integer, Long> held, List<TransactionalOffsets> requests) {
         return groups.inTransaction(() -> {
             GroupWriteValidator.checkOffsets(held, requests);
-            PendingResult result = new PendingResult(groups.lost(held), new HashSet<>(), new HashSet<>());
+            PendingResult result = new PendingResult(groups.lost(held), new HashSet<>(), new HashSet<>(), Set.of());
             for (int i = 0; i < requests.size(); i++) {
                 if (isOngoing(requests.get(i))) {
                     add(requests.get(i), i, result);

@@ -39,6 +39,7 @@ public interface TransactionStore {
      *
      * @param accepted the indexes of the requests whose slot was held and whose transaction was ongoing
      * @param missingTopics ids of topics that do not exist; only their offsets were skipped
+     * @param positions the offsets that {@code rowlock.consume} controls, which were skipped too
      */
-    record PendingResult(Set<Integer> lostSlots, Set<Integer> accepted, Set<UUID> missingTopics) {}
+    record PendingResult(Set<Integer> lostSlots, Set<Integer> accepted, Set<UUID> missingTopics, Set<OffsetKey> positions) {}
 }

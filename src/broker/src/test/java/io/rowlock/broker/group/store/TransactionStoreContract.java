@@ -119,7 +119,7 @@ public abstract class TransactionStoreContract {
         begin(1, 10);
         Wait.result(groups().acquireSlots(1, brokerEpoch));
         assertThat(Wait.result(groups().transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT))))).isEqualTo(held.keySet());
-        assertThat(add(offsets(1, 11))).isEqualTo(new TransactionStore.PendingResult(held.keySet(), Set.of(), Set.of()));
+        assertThat(add(offsets(1, 11))).isEqualTo(new TransactionStore.PendingResult(held.keySet(), Set.of(), Set.of(), Set.of()));
         assertThat(fetch()).containsExactly(-1L);
         assertThat(Wait.result(groups().transactions().findByProducerId(1))).containsExactly(state(1, TransactionState.ONGOING));
     }
