@@ -18,7 +18,6 @@ class ApiTableTest {
     @EnumSource(
             value = ApiKey.class,
             names = {
-                "WRITE_TXN_MARKERS",
                 "WRITE_SHARE_GROUP_STATE",
                 "ALTER_PARTITION",
                 "BROKER_HEARTBEAT",
