@@ -15,6 +15,9 @@ import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
 import io.rowlock.protocol.message.DescribeLogDirsResponse;
 import io.rowlock.protocol.message.FetchResponse;
+import io.rowlock.protocol.message.InitProducerIdRequest;
+import io.rowlock.protocol.message.ListTransactionsRequest;
+import io.rowlock.protocol.message.ListTransactionsResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -23,19 +26,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import io.rowlock.protocol.message.InitProducerIdRequest;
-import java.util.stream.IntStream;
-import io.rowlock.protocol.message.ListTransactionsRequest;
-import io.rowlock.protocol.message.ListTransactionsResponse;
-import org.junit.jupiter.api.Test;
 
 /** Every version of every advertised API requires Kafka's rights. A new API fails here until {@link GuardedRequests} has it. */
 @Timeout(120)
@@ -48,7 +48,8 @@ class EveryApiAuthorizationTest {
             ApiKey.SASL_HANDSHAKE,
             ApiKey.SASL_AUTHENTICATE,
             ApiKey.DESCRIBE_CLUSTER,
-            ApiKey.LIST_GROUPS, ApiKey.LIST_TRANSACTIONS);
+            ApiKey.LIST_GROUPS,
+            ApiKey.LIST_TRANSACTIONS);
 
     private static final Map<ResourceType, ErrorCode> DENIALS = Map.of(
             ResourceType.TOPIC, ErrorCode.TOPIC_AUTHORIZATION_FAILED,
@@ -86,15 +87,21 @@ class EveryApiAuthorizationTest {
         ApiKey api = key(advertised);
         GuardedRequests requests = newTopicAndGroup();
         String before = state(requests);
-        Map<List<Acl>, List<Integer>> versionsByRights = IntStream.rangeClosed(api.lowestVersion(), advertised.maxVersion()).boxed()
- .collect(Collectors.groupingBy(version -> requests.of(api, version).rights()));
-for (Map.Entry<List<Acl>, List<Integer>> each : versionsByRights.entrySet()) { assertDenied(api, requests, each.getKey(), each.getValue()); }
-secured.open();
-assertThat(state(requests)).isEqualTo(before);
-}
+        Map<List<Acl>, List<Integer>> versionsByRights = IntStream.rangeClosed(
+                        api.lowestVersion(), advertised.maxVersion())
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        version -> requests.of(api, version).rights()));
+        for (Map.Entry<List<Acl>, List<Integer>> each : versionsByRights.entrySet()) {
+            assertDenied(api, requests, each.getKey(), each.getValue());
+        }
+        secured.open();
+        assertThat(state(requests)).isEqualTo(before);
+    }
 
-private void assertDenied(ApiKey api, GuardedRequests requests, List<Acl> rights, List<Integer> versions) throws IOException {
-for (int granted = 0; granted < rights.size(); granted++) {
+    private void assertDenied(ApiKey api, GuardedRequests requests, List<Acl> rights, List<Integer> versions)
+            throws IOException {
+        for (int granted = 0; granted < rights.size(); granted++) {
             Acl missing = rights.get(granted);
             for (List<Acl> acls : List.of(rights.subList(0, granted), nearlyEnough(api, rights, missing))) {
                 secured.enforce(acls.toArray(Acl[]::new));
@@ -112,7 +119,9 @@ for (int granted = 0; granted < rights.size(); granted++) {
                                 .containsExactly(DENIALS.get(missing.resourceType()));
                     }
                 }
-                assertThat(secured.metadataVersion()).isEqualTo(metadataVersion); } }
+                assertThat(secured.metadataVersion()).isEqualTo(metadataVersion);
+            }
+        }
     }
 
     /** Allows everything on each type in {@code rights}, and denies the one operation. */
@@ -126,9 +135,18 @@ for (int granted = 0; granted < rights.size(); granted++) {
                 missing.operation(),
                 Permission.DENY);
         // ClusterAction would replace Alter for WriteTxnMarkers.
-Stream<Acl> substitutes = api == ApiKey.WRITE_TXN_MARKERS
- ? Stream.of(new Acl(ResourceType.CLUSTER, PatternType.LITERAL, missing.resourceName(), "User:*", "*", AclOperation.CLUSTER_ACTION, Permission.DENY)) : Stream.of();
-return Stream.concat( rights.stream()
+        Stream<Acl> substitutes = api == ApiKey.WRITE_TXN_MARKERS
+                ? Stream.of(new Acl(
+                        ResourceType.CLUSTER,
+                        PatternType.LITERAL,
+                        missing.resourceName(),
+                        "User:*",
+                        "*",
+                        AclOperation.CLUSTER_ACTION,
+                        Permission.DENY))
+                : Stream.of();
+        return Stream.concat(
+                        rights.stream()
                                 .map(right -> SecuredBroker.allow(
                                         AclOperation.ALL, right.resourceType(), right.resourceName())),
                         Stream.concat(Stream.of(denial), substitutes))
@@ -186,12 +204,20 @@ return Stream.concat( rights.stream()
                 .orElseThrow();
     }
 
-@Test
-void listTransactionsOmitsIdsThatTheClientMayNotDescribe() throws IOException {
- secured.open();
- for (String id : List.of("visible", "hidden")) { client.ask(ApiKey.INIT_PRODUCER_ID, 5, new InitProducerIdRequest().setTransactionalId(id).setTransactionTimeoutMs(1)); }
- secured.enforce(SecuredBroker.allow(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, "visible"));
- ListTransactionsResponse listed = (ListTransactionsResponse) client.ask(ApiKey.LIST_TRANSACTIONS, 2, new ListTransactionsRequest());
- assertThat(listed.transactionStates()).extracting(ListTransactionsResponse.TransactionState::transactionalId).containsExactly("visible");
-}
+    @Test
+    void listTransactionsOmitsIdsThatTheClientMayNotDescribe() throws IOException {
+        secured.open();
+        for (String id : List.of("visible", "hidden")) {
+            client.ask(
+                    ApiKey.INIT_PRODUCER_ID,
+                    5,
+                    new InitProducerIdRequest().setTransactionalId(id).setTransactionTimeoutMs(1));
+        }
+        secured.enforce(SecuredBroker.allow(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, "visible"));
+        ListTransactionsResponse listed =
+                (ListTransactionsResponse) client.ask(ApiKey.LIST_TRANSACTIONS, 2, new ListTransactionsRequest());
+        assertThat(listed.transactionStates())
+                .extracting(ListTransactionsResponse.TransactionState::transactionalId)
+                .containsExactly("visible");
+    }
 }

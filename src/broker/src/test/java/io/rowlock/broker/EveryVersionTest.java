@@ -124,7 +124,12 @@ class EveryVersionTest {
 
     /** With what sibling classes ask. */
     private static final Set<ApiKey> ADVERTISED = Stream.of(
-                    SERVED, AdminVersionsTest.SERVED, SaslBroker.TESTED_APIS, AclApisTest.SERVED, QuotaTest.SERVED, TransactionVersionsTest.SERVED)
+                    SERVED,
+                    AdminVersionsTest.SERVED,
+                    SaslBroker.TESTED_APIS,
+                    AclApisTest.SERVED,
+                    QuotaTest.SERVED,
+                    TransactionVersionsTest.SERVED)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 
@@ -567,7 +572,11 @@ class EveryVersionTest {
                     version,
                     new InitProducerIdRequest()
                             .setTransactionalId(transactionalId)
-                            .setTransactionTimeoutMs(0)); assertThat(refused.errorCode()) .isEqualTo((transactionalId.isEmpty() ? ErrorCode.INVALID_REQUEST : ErrorCode.INVALID_TRANSACTION_TIMEOUT)
+                            .setTransactionTimeoutMs(0));
+            assertThat(refused.errorCode())
+                    .isEqualTo((transactionalId.isEmpty()
+                                    ? ErrorCode.INVALID_REQUEST
+                                    : ErrorCode.INVALID_TRANSACTION_TIMEOUT)
                             .code());
             assertThat(refused.producerId()).isEqualTo(-1);
         }

@@ -133,13 +133,17 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                         onTopic(READ));
             case INIT_PRODUCER_ID ->
                 needs(new InitProducerIdRequest().setTransactionalId(null), onCluster(IDEMPOTENT_WRITE));
-            case ADD_PARTITIONS_TO_TXN -> version < 4 ? needs(transaction().addPartitions(version), onTransactionalId(WRITE), onTopic(WRITE)) : needs(transaction().addPartitions(version), onCluster(AclOperation.CLUSTER_ACTION));
-case ADD_OFFSETS_TO_TXN -> needs(transaction().addOffsets(), onTransactionalId(WRITE), onGroup(READ));
-case TXN_OFFSET_COMMIT -> needs(transaction().commitOffset(7), onTransactionalId(WRITE), onGroup(READ), onTopic(READ));
-case END_TXN -> needs(transaction().end(true), onTransactionalId(WRITE));
-case WRITE_TXN_MARKERS -> needs(transaction().marker(false), onCluster(ALTER));
-case DESCRIBE_TRANSACTIONS -> needs(transaction().describe(), onTransactionalId(DESCRIBE));
-case METADATA ->
+            case ADD_PARTITIONS_TO_TXN ->
+                version < 4
+                        ? needs(transaction().addPartitions(version), onTransactionalId(WRITE), onTopic(WRITE))
+                        : needs(transaction().addPartitions(version), onCluster(AclOperation.CLUSTER_ACTION));
+            case ADD_OFFSETS_TO_TXN -> needs(transaction().addOffsets(), onTransactionalId(WRITE), onGroup(READ));
+            case TXN_OFFSET_COMMIT ->
+                needs(transaction().commitOffset(7), onTransactionalId(WRITE), onGroup(READ), onTopic(READ));
+            case END_TXN -> needs(transaction().end(true), onTransactionalId(WRITE));
+            case WRITE_TXN_MARKERS -> needs(transaction().marker(false), onCluster(ALTER));
+            case DESCRIBE_TRANSACTIONS -> needs(transaction().describe(), onTransactionalId(DESCRIBE));
+            case METADATA ->
                 needs(
                         new MetadataRequest().setTopics(List.of(new MetadataRequestTopic().setName(topic))),
                         onTopic(DESCRIBE));
@@ -372,7 +376,11 @@ case METADATA ->
         return SecuredBroker.allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-private TransactionRequests transaction() { return new TransactionRequests(group, 1, (short) 0, topic, topicId); }
+    private TransactionRequests transaction() {
+        return new TransactionRequests(group, 1, (short) 0, topic, topicId);
+    }
 
-private Acl onTransactionalId(AclOperation operation) { return SecuredBroker.allow(operation, ResourceType.TRANSACTIONAL_ID, group); }
+    private Acl onTransactionalId(AclOperation operation) {
+        return SecuredBroker.allow(operation, ResourceType.TRANSACTIONAL_ID, group);
+    }
 }

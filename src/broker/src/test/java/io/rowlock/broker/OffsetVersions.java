@@ -80,9 +80,10 @@ final class OffsetVersions {
         assertThat(found.port()).isEqualTo(port);
         if (version >= 1) {
             assertThat(coordinator(version, 1, "transactional id").nodeId()).isEqualTo(1);
-for (int type = 2; type <= 3; type++) {
+            for (int type = 2; type <= 3; type++) {
                 Coordinator refused = coordinator(version, type, "group");
-                assertThat(refused.errorCode()).isEqualTo((type == 2 ? ErrorCode.UNSUPPORTED_VERSION : ErrorCode.INVALID_REQUEST).code());
+                assertThat(refused.errorCode())
+                        .isEqualTo((type == 2 ? ErrorCode.UNSUPPORTED_VERSION : ErrorCode.INVALID_REQUEST).code());
                 assertThat(refused.errorMessage())
                         .startsWith(type == 3 ? "Unknown coordinator key type 3" : "There are no ");
                 assertThat(refused.nodeId()).isEqualTo(-1);

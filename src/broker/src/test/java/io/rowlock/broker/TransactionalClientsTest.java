@@ -2,43 +2,44 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AbortTransactionSpec;
-import org.apache.kafka.clients.admin.ListTransactionsOptions;
-import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.clients.admin.TransactionDescription;
-import org.apache.kafka.clients.admin.TransactionState;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.consumer.CommitFailedException;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.ProducerFencedException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.protocol.ApiKey;
-import java.util.ArrayList;
+
 import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
+import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.EndTxnRequest;
 import io.rowlock.protocol.message.EndTxnResponse;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.AbortTransactionSpec;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.rowlock.testkit.wait.Wait;
 
 /** Kafka's producer, consumer and admin client use transactions on brokers in this process. */
 @Timeout(120)
@@ -50,7 +51,8 @@ class TransactionalClientsTest {
 
     private void start(Path data, int nodes) throws IOException {
         cluster = new ClusterInProcess(data, nodes, Durability.FSYNC, Map.of());
-        topic = cluster.create(2, IntStream.rangeClosed(1, nodes).boxed().toList(), Map.of()).name();
+        topic = cluster.create(2, IntStream.rangeClosed(1, nodes).boxed().toList(), Map.of())
+                .name();
     }
 
     @AfterEach
@@ -62,7 +64,18 @@ class TransactionalClientsTest {
     }
 
     private KafkaProducer<String, String> producer(String id, int timeoutMs) {
-        KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", cluster.node(1).bootstrap(), "transactional.id", id, "transaction.timeout.ms", timeoutMs, "retry.backoff.ms", 10), new StringSerializer(), new StringSerializer());
+        KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.node(1).bootstrap(),
+                        "transactional.id",
+                        id,
+                        "transaction.timeout.ms",
+                        timeoutMs,
+                        "retry.backoff.ms",
+                        10),
+                new StringSerializer(),
+                new StringSerializer());
         clients.add(() -> producer.close(Duration.ZERO));
         producer.initTransactions();
         return producer;
@@ -79,12 +92,27 @@ class TransactionalClientsTest {
         producer.beginTransaction();
         producer.send(new ProducerRecord<>(topic, 0, null, value));
         producer.send(new ProducerRecord<>(topic, 1, null, value));
-        producer.sendOffsetsToTransaction(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)), consumer().groupMetadata());
+        producer.sendOffsetsToTransaction(
+                Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)),
+                consumer().groupMetadata());
         producer.flush();
     }
 
     private KafkaConsumer<String, String> consumer() {
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", cluster.node(1).bootstrap(), "group.id", "g", "enable.auto.commit", false, "isolation.level", "read_committed", "fetch.max.wait.ms", 10), new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.node(1).bootstrap(),
+                        "group.id",
+                        "g",
+                        "enable.auto.commit",
+                        false,
+                        "isolation.level",
+                        "read_committed",
+                        "fetch.max.wait.ms",
+                        10),
+                new StringDeserializer(),
+                new StringDeserializer());
         clients.add(consumer);
         return consumer;
     }
@@ -137,16 +165,30 @@ class TransactionalClientsTest {
         cluster.stop(1);
         cluster.start(1);
         Admin admin = admin();
-        TransactionDescription open = admin.describeTransactions(List.of("open-1")).description("open-1").get();
+        TransactionDescription open = admin.describeTransactions(List.of("open-1"))
+                .description("open-1")
+                .get();
         assertThat(open.state()).isEqualTo(TransactionState.ONGOING);
         assertThat(open.topicPartitions()).hasSize(2);
-        assertThat(admin.listTransactions(new ListTransactionsOptions().filterOnTransactionalIdPattern("open-\\d{1,3}")).all().get()).extracting(TransactionListing::transactionalId).containsExactly("open-1");
-        assertThatThrownBy(admin.abortTransaction(new AbortTransactionSpec(new TopicPartition(topic, 0), open.producerId(), (short) open.producerEpoch(), 0)).all()::get).hasCauseInstanceOf(InvalidTxnStateException.class);
+        assertThat(admin.listTransactions(new ListTransactionsOptions().filterOnTransactionalIdPattern("open-\\d{1,3}"))
+                        .all()
+                        .get())
+                .extracting(TransactionListing::transactionalId)
+                .containsExactly("open-1");
+        assertThatThrownBy(admin.abortTransaction(new AbortTransactionSpec(
+                                new TopicPartition(topic, 0), open.producerId(), (short) open.producerEpoch(), 0))
+                        .all()::get)
+                .hasCauseInstanceOf(InvalidTxnStateException.class);
         // A new process commits with the saved id and epoch, as Flink does.
         try (BrokerClient resumed = new BrokerClient(cluster.node(1))) {
-            EndTxnRequest commit = new EndTxnRequest().setTransactionalId("open-1").setProducerId(open.producerId()).setProducerEpoch((short) open.producerEpoch()).setCommitted(true);
+            EndTxnRequest commit = new EndTxnRequest()
+                    .setTransactionalId("open-1")
+                    .setProducerId(open.producerId())
+                    .setProducerEpoch((short) open.producerEpoch())
+                    .setCommitted(true);
             for (int version : List.of(5, 5, 3)) {
-                assertThat(((EndTxnResponse) resumed.ask(ApiKey.END_TXN, version, commit)).errorCode()).isZero();
+                assertThat(((EndTxnResponse) resumed.ask(ApiKey.END_TXN, version, commit)).errorCode())
+                        .isZero();
             }
         }
         assertCommitted(1, "kept");
@@ -163,7 +205,9 @@ class TransactionalClientsTest {
         send(producer, "stale member", 1);
         @SuppressWarnings("removal")
         ConsumerGroupMetadata stranger = new ConsumerGroupMetadata("g", 7, "gone", Optional.empty());
-        assertThatThrownBy(() -> producer.sendOffsetsToTransaction(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(9)), stranger)).isInstanceOf(CommitFailedException.class);
+        assertThatThrownBy(() -> producer.sendOffsetsToTransaction(
+                        Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(9)), stranger))
+                .isInstanceOf(CommitFailedException.class);
         producer.abortTransaction();
         send(producer, "visible", 2);
         producer.commitTransaction();

@@ -12,20 +12,20 @@ import io.rowlock.protocol.message.DeleteRecordsResponse;
 import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DeleteTopicsResponse;
+import io.rowlock.protocol.message.DescribeTransactionsRequest;
+import io.rowlock.protocol.message.DescribeTransactionsResponse;
+import io.rowlock.protocol.message.EndTxnRequest;
+import io.rowlock.protocol.message.EndTxnResponse;
 import io.rowlock.protocol.message.ListGroupsRequest;
 import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.ListTransactionsRequest;
+import io.rowlock.protocol.message.ListTransactionsResponse;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import io.rowlock.protocol.message.DescribeTransactionsRequest;
-import io.rowlock.protocol.message.DescribeTransactionsResponse;
-import io.rowlock.protocol.message.EndTxnRequest;
-import io.rowlock.protocol.message.EndTxnResponse;
-import io.rowlock.protocol.message.ListTransactionsRequest;
-import io.rowlock.protocol.message.ListTransactionsResponse;
 
 /**
  * Empties a broker for the next test. Topics that an active group consumes only lose their records: their consumers
@@ -53,7 +53,7 @@ final class BrokerReset {
     }
 
     void run(Requests requests) {
-abortTransactions(requests);
+        abortTransactions(requests);
         List<MetadataResponseTopic> topics = BrokerAdmin.topics(requests);
         Set<String> consumed = ActiveGroups.topicsOf(requests, deleteGroups(requests), names(topics));
         deleteAllRecords(
@@ -70,23 +70,41 @@ abortTransactions(requests);
     }
 
     /** Aborts as a timeout does. The transactional ids remain, because a running producer cannot survive the loss of its id. */
-private static void abortTransactions(Requests requests) {
- List<String> open = requests.send(ApiKey.LIST_TRANSACTIONS, new ListTransactionsRequest().setStateFilters(List.of("Ongoing")), ListTransactionsResponse.class)
-   .transactionStates().stream().map(ListTransactionsResponse.TransactionState::transactionalId).toList();
- if (open.isEmpty()) { return; }
- for (DescribeTransactionsResponse.TransactionState state : requests.send(ApiKey.DESCRIBE_TRANSACTIONS, new DescribeTransactionsRequest().setTransactionalIds(open), DescribeTransactionsResponse.class).transactionStates()) {
-  if (state.transactionState().equals("Ongoing")) {
-   EndTxnRequest abort = new EndTxnRequest().setTransactionalId(state.transactionalId()).setProducerId(state.producerId()).setProducerEpoch(state.producerEpoch());
-   short error = requests.send(ApiKey.END_TXN, abort, EndTxnResponse.class).errorCode();
-   // These errors mean that the producer has ended the transaction meanwhile.
-   if (error != ErrorCode.INVALID_TXN_STATE.code() && error != ErrorCode.PRODUCER_FENCED.code()) {
-    BrokerAdmin.check("The transaction of " + state.transactionalId() + " was not aborted", error, null);
-   }
-  }
- }
-}
+    private static void abortTransactions(Requests requests) {
+        List<String> open = requests
+                .send(
+                        ApiKey.LIST_TRANSACTIONS,
+                        new ListTransactionsRequest().setStateFilters(List.of("Ongoing")),
+                        ListTransactionsResponse.class)
+                .transactionStates()
+                .stream()
+                .map(ListTransactionsResponse.TransactionState::transactionalId)
+                .toList();
+        if (open.isEmpty()) {
+            return;
+        }
+        for (DescribeTransactionsResponse.TransactionState state : requests.send(
+                        ApiKey.DESCRIBE_TRANSACTIONS,
+                        new DescribeTransactionsRequest().setTransactionalIds(open),
+                        DescribeTransactionsResponse.class)
+                .transactionStates()) {
+            if (state.transactionState().equals("Ongoing")) {
+                EndTxnRequest abort = new EndTxnRequest()
+                        .setTransactionalId(state.transactionalId())
+                        .setProducerId(state.producerId())
+                        .setProducerEpoch(state.producerEpoch());
+                short error = requests.send(ApiKey.END_TXN, abort, EndTxnResponse.class)
+                        .errorCode();
+                // These errors mean that the producer has ended the transaction meanwhile.
+                if (error != ErrorCode.INVALID_TXN_STATE.code() && error != ErrorCode.PRODUCER_FENCED.code()) {
+                    BrokerAdmin.check(
+                            "The transaction of " + state.transactionalId() + " was not aborted", error, null);
+                }
+            }
+        }
+    }
 
-/** A running producer may auto-create a declared topic with the broker's defaults. That topic is deleted again. */
+    /** A running producer may auto-create a declared topic with the broker's defaults. That topic is deleted again. */
     private static void create(Requests requests, List<TopicToCreate> topics) {
         List<TopicToCreate> missing = topics;
         for (int attempt = 1; attempt < ATTEMPTS_MAX && !missing.isEmpty(); attempt++) {

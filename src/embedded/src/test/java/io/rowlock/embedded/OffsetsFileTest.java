@@ -1,26 +1,28 @@
 package io.rowlock.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
+
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
-import java.util.List;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.broker.cluster.image.PartitionId;
-import java.nio.file.Path;
 import io.rowlock.broker.group.store.PendingOffset;
 import io.rowlock.broker.group.store.ProducerEpochs;
-import io.rowlock.ports.RealDisk;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.ports.RealDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OffsetsFileTest {
 
-    private static final OffsetCommit OFFSET = new OffsetCommit(new OffsetKey("g", new UUID(1, 2), 3), 4, 5, "note", null);
+    private static final OffsetCommit OFFSET =
+            new OffsetCommit(new OffsetKey("g", new UUID(1, 2), 3), 4, 5, "note", null);
 
     @Test
     void readsAFileWithoutTransactions(@TempDir Path root) throws IOException {
@@ -33,13 +35,25 @@ class OffsetsFileTest {
             out.writeInt(5);
             out.writeUTF("note");
         });
-        assertThat(new OffsetsFile(new RealDisk(), root).read()).isEqualTo(new InMemoryGroupStore.Contents(List.of(OFFSET), List.of(), List.of(), 0));
+        assertThat(new OffsetsFile(new RealDisk(), root).read())
+                .isEqualTo(new InMemoryGroupStore.Contents(List.of(OFFSET), List.of(), List.of(), 0));
     }
 
     @Test
     void storesTransactionsAndPendingOffsets(@TempDir Path root) throws IOException {
-        TransactionSnapshot transaction = new TransactionSnapshot("t", 1, new ProducerEpochs(2, (short) 3, 4, (short) 5), 6, TransactionState.PREPARE_COMMIT, 7, true, Set.of(new PartitionId(new UUID(8, 9), 10)), 11, 12);
-        InMemoryGroupStore.Contents contents = new InMemoryGroupStore.Contents(List.of(OFFSET), List.of(transaction), List.of(new PendingOffset(13, OFFSET, true)), 14);
+        TransactionSnapshot transaction = new TransactionSnapshot(
+                "t",
+                1,
+                new ProducerEpochs(2, (short) 3, 4, (short) 5),
+                6,
+                TransactionState.PREPARE_COMMIT,
+                7,
+                true,
+                Set.of(new PartitionId(new UUID(8, 9), 10)),
+                11,
+                12);
+        InMemoryGroupStore.Contents contents = new InMemoryGroupStore.Contents(
+                List.of(OFFSET), List.of(transaction), List.of(new PendingOffset(13, OFFSET, true)), 14);
         new OffsetsFile(new RealDisk(), root).write(contents);
         assertThat(new OffsetsFile(new RealDisk(), root).read()).isEqualTo(contents);
     }

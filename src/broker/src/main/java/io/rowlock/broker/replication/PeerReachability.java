@@ -33,7 +33,8 @@ public final class PeerReachability {
     private final CompletableFuture<Void> reached = new CompletableFuture<>();
 
     /** @param connectedNodes the number of distinct nodes that are connected to the peer listener */
-    public PeerReachability(int nodeId, Supplier<MetadataImage> image, IntSupplier connectedNodes, Scheduler scheduler) {
+    public PeerReachability(
+            int nodeId, Supplier<MetadataImage> image, IntSupplier connectedNodes, Scheduler scheduler) {
         this.nodeId = nodeId;
         this.image = image;
         this.connectedNodes = connectedNodes;

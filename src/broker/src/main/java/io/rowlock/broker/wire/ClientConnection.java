@@ -80,7 +80,9 @@ final class ClientConnection implements RequestHandler {
             ListenerSecurity security,
             @Nullable Authenticator authenticator,
             @Nullable QuotaManager quotas,
-            PendingLogins pendingLogins, PeerLogins peerLogins, ApiTable apis,
+            PendingLogins pendingLogins,
+            PeerLogins peerLogins,
+            ApiTable apis,
             RequestMetrics metrics,
             BoundedLog log) {
         this.connection = connection;
@@ -97,7 +99,8 @@ final class ClientConnection implements RequestHandler {
                         connection,
                         Objects.requireNonNull(authenticator).peers(),
                         authenticator.settings().timeout(),
-                        peerLogins, this::admit)
+                        peerLogins,
+                        this::admit)
                 : null;
         this.throttle = quotas == null ? null : new ConnectionThrottle(connection, quotas);
         this.sasl = security.protocol().usesSasl()

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaListener {
     private final TcpServer server;
     private final PendingLogins pendingLogins;
-private final PeerLogins peerLogins = new PeerLogins();
+    private final PeerLogins peerLogins = new PeerLogins();
 
     /**
      * @param name as in the configuration, such as {@code client}
@@ -43,7 +43,17 @@ private final PeerLogins peerLogins = new PeerLogins();
         this.pendingLogins = pending;
         this.server = new TcpServer(vertx, settings, shared, security.tls(), connection -> {
             ClientConnection client = new ClientConnection(
-                    connection, name, kind, security, authenticator, quotas, pending, peerLogins, apis, metrics, shared.log());
+                    connection,
+                    name,
+                    kind,
+                    security,
+                    authenticator,
+                    quotas,
+                    pending,
+                    peerLogins,
+                    apis,
+                    metrics,
+                    shared.log());
             return security.tls() == null ? client : new TlsAuthentication(connection, client, kind, audit);
         });
     }
@@ -62,7 +72,7 @@ private final PeerLogins peerLogins = new PeerLogins();
     }
 
     /** The number of nodes connected to a peer listener. A node that needs no login has only 1 connection. */
-public int connectedNodes() {
+    public int connectedNodes() {
         return Math.max(0, connections() - pendingLogins.size() - peerLogins.repeated());
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.broker.wire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+
 /** The node ids of the authenticated connections to a peer listener. Thread-safe. */
 final class PeerLogins {
 

@@ -49,13 +49,17 @@ final class PeerSession {
     private final PeerLogin login;
     private final Duration timeout;
     private final PeerLogins logins;
-private final Runnable onAuthenticated;
+    private final Runnable onAuthenticated;
     private Scheduler.Timer deadline;
     private boolean failed;
 
     PeerSession(
-            ServerConnection connection, PeerAuthenticator authenticator, Duration timeout, PeerLogins logins, Runnable onAuthenticated) {
-this.logins = logins;
+            ServerConnection connection,
+            PeerAuthenticator authenticator,
+            Duration timeout,
+            PeerLogins logins,
+            Runnable onAuthenticated) {
+        this.logins = logins;
         this.onAuthenticated = onAuthenticated;
         this.connection = connection;
         this.authenticator = authenticator;
@@ -112,7 +116,7 @@ this.logins = logins;
             deadline.cancel();
             connection.limitFrames(Integer.MAX_VALUE);
             logins.add(login.nodeId());
-onAuthenticated.run();
+            onAuthenticated.run();
         }
         exchange.respond(new Reply(version, correlationId, response));
         if (failed) {
@@ -155,7 +159,10 @@ onAuthenticated.run();
         authenticator.recordFailure(connection.remoteAddress(), login.nodeId(), reason);
     }
 
-    void closed() { deadline.cancel();
-if (login.isComplete()) { logins.remove(login.nodeId()); }
+    void closed() {
+        deadline.cancel();
+        if (login.isComplete()) {
+            logins.remove(login.nodeId());
+        }
     }
 }

@@ -17,12 +17,7 @@ class ApiTableTest {
     @ParameterizedTest
     @EnumSource(
             value = ApiKey.class,
-            names = {
-                "WRITE_SHARE_GROUP_STATE",
-                "ALTER_PARTITION",
-                "BROKER_HEARTBEAT",
-                "VOTE",
-                "ASSIGN_REPLICAS_TO_DIRS"
+            names = {"WRITE_SHARE_GROUP_STATE", "ALTER_PARTITION", "BROKER_HEARTBEAT", "VOTE", "ASSIGN_REPLICAS_TO_DIRS"
             })
     void interBrokerApisAreNotForClients(ApiKey key) {
         ApiTable.Builder table = new ApiTable.Builder();

@@ -74,7 +74,9 @@ class KafkaSettingsTest {
                                         "super.users",
                                         "allow.everyone.if.no.acl.found",
                                         "controlled.shutdown.min.isr.wait.ms",
-                                        "connection.authentication.timeout.ms", "transactional.id.max.count", "transaction.max.partitions")
+                                        "connection.authentication.timeout.ms",
+                                        "transactional.id.max.count",
+                                        "transaction.max.partitions")
                                 .contains(name)))
                 .isSubsetOf(lines("kafka-broker-settings.tsv")
                         .map(KafkaSettingsTest::name)

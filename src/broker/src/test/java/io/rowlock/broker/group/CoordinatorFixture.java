@@ -1,6 +1,7 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
@@ -47,11 +48,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import java.util.function.BiConsumer;
-import io.rowlock.broker.cluster.image.MetadataImage;
 
 /**
  * Runs a node's coordinator on simulated owners and time, with a store that can inject faults. Several nodes can share
@@ -100,9 +100,9 @@ final class CoordinatorFixture {
     boolean paused;
 
     /** Runs before each start, to add other users of the slots. */
-BiConsumer<GroupCoordinator, List<OwnerExecutor>> beforeStart = (coordinator, owners) -> {};
+    BiConsumer<GroupCoordinator, List<OwnerExecutor>> beforeStart = (coordinator, owners) -> {};
 
-private final SimRandom random;
+    private final SimRandom random;
     final FaultyGroupStore store;
     private final World world;
     private final InMemoryMetadataStore metadata;
@@ -203,7 +203,7 @@ private final SimRandom random;
                 new GroupShard.Ports(new BreakableClock(), scheduler, random),
                 limits);
         beforeStart.accept(started, List.copyOf(fresh));
-running = started;
+        running = started;
         loaded = false;
         paused = false;
         registerAgain();
@@ -568,5 +568,8 @@ running = started;
         }
     }
 
-MetadataImage image() { return MetadataImage.EMPTY.apply(metadata.changesSince(0).toCompletableFuture().join()); }
+    MetadataImage image() {
+        return MetadataImage.EMPTY.apply(
+                metadata.changesSince(0).toCompletableFuture().join());
+    }
 }

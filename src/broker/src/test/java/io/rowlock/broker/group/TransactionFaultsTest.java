@@ -1,27 +1,28 @@
 package io.rowlock.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.rowlock.broker.transaction.state.TransactionCommand.Init;
+
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.partition.transaction.TransactionMarker;
+import io.rowlock.broker.transaction.TransactionCoordinator;
+import io.rowlock.broker.transaction.peer.MarkerSender;
+import io.rowlock.broker.transaction.state.TransactionCommand;
 import io.rowlock.broker.transaction.state.TransactionCommand.Add;
 import io.rowlock.broker.transaction.state.TransactionCommand.End;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
+import io.rowlock.broker.transaction.state.TransactionCommand.Init;
 import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import io.rowlock.broker.transaction.peer.MarkerSender;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rowlock.broker.cluster.image.PartitionId;
-import org.junit.jupiter.api.Test;
-import io.rowlock.broker.transaction.state.TransactionCommand;
-import io.rowlock.broker.transaction.TransactionCoordinator;
-import io.rowlock.broker.partition.transaction.TransactionMarker;
-import io.rowlock.broker.config.TransactionSettings;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The transaction coordinator on the slots of a group coordinator, with store faults and slow leaders. */
 class TransactionFaultsTest {
@@ -36,15 +37,28 @@ class TransactionFaultsTest {
 
     @BeforeEach
     void beginATransaction() {
-        MarkerSender sender = new MarkerSender((leader, partition, leaderEpoch, marker) -> {
-            markers.add(marker);
-            return CompletableFuture.completedFuture(leaderResponse);
-        }, node::image, () -> CompletableFuture.completedFuture(null), node.scheduler);
-        node.beforeStart = (groups, owners) -> coordinator = new TransactionCoordinator(new TransactionSettings(60_000, 600_000, Duration.ofMinutes(1), 1, 10), node.store, groups.slotManager(), owners, () -> CompletableFuture.completedFuture(7L), sender, node.clock, node.scheduler);
-                node.start();
+        MarkerSender sender = new MarkerSender(
+                (leader, partition, leaderEpoch, marker) -> {
+                    markers.add(marker);
+                    return CompletableFuture.completedFuture(leaderResponse);
+                },
+                node::image,
+                () -> CompletableFuture.completedFuture(null),
+                node.scheduler);
+        node.beforeStart = (groups, owners) -> coordinator = new TransactionCoordinator(
+                new TransactionSettings(60_000, 600_000, Duration.ofMinutes(1), 1, 10),
+                node.store,
+                groups.slotManager(),
+                owners,
+                () -> CompletableFuture.completedFuture(7L),
+                sender,
+                node.clock,
+                node.scheduler);
+        node.start();
         Objects.requireNonNull(coordinator).start();
         assertThat(submit("t", new Init(60_000, -1, (short) -1))).containsExactly(ErrorCode.NONE);
-        assertThat(submit("t", new Add(7, EPOCH, List.of(PARTITION, new PartitionId(new UUID(9, 9), 0))))).containsExactly(ErrorCode.NONE);
+        assertThat(submit("t", new Add(7, EPOCH, List.of(PARTITION, new PartitionId(new UUID(9, 9), 0)))))
+                .containsExactly(ErrorCode.NONE);
     }
 
     private List<ErrorCode> submit(String id, TransactionCommand command) {
@@ -83,7 +97,8 @@ class TransactionFaultsTest {
         leaderResponse = ErrorCode.NONE;
         node.elapse(Duration.ofMillis(100));
         assertThat(held).containsExactly(ErrorCode.NONE);
-        assertThat(markers.get(markers.size() - 1).coordinatorEpoch()).isGreaterThan(markers.get(0).coordinatorEpoch());
+        assertThat(markers.get(markers.size() - 1).coordinatorEpoch())
+                .isGreaterThan(markers.get(0).coordinatorEpoch());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -27,7 +28,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.ReplicaInfo;
-import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -187,31 +187,41 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
                 .containsExactly(info);
     }
 
-    void fenceProducers() { assertThat(Clients.get(admin.fenceProducers(List.of(topic)).epochId(topic))).isZero(); }
+    void fenceProducers() {
+        assertThat(Clients.get(admin.fenceProducers(List.of(topic)).epochId(topic)))
+                .isZero();
+    }
 
-void forceTerminateTransaction() {
- fenceProducers();
- Clients.done(admin.forceTerminateTransaction(topic).result());
- assertThat(Clients.get(admin.describeTransactions(List.of(topic)).description(topic)).producerEpoch()).isOne();
-}
+    void forceTerminateTransaction() {
+        fenceProducers();
+        Clients.done(admin.forceTerminateTransaction(topic).result());
+        assertThat(Clients.get(admin.describeTransactions(List.of(topic)).description(topic))
+                        .producerEpoch())
+                .isOne();
+    }
 
-void describeTransactions() {
- fenceProducers();
- assertThat(Clients.get(admin.describeTransactions(List.of(topic)).description(topic)).state()).hasToString("Empty");
-}
+    void describeTransactions() {
+        fenceProducers();
+        assertThat(Clients.get(admin.describeTransactions(List.of(topic)).description(topic))
+                        .state())
+                .hasToString("Empty");
+    }
 
-void listTransactions() {
- fenceProducers();
- assertThat(Clients.get(admin.listTransactions().all())).anyMatch(each -> each.transactionalId().equals(topic));
-}
+    void listTransactions() {
+        fenceProducers();
+        assertThat(Clients.get(admin.listTransactions().all()))
+                .anyMatch(each -> each.transactionalId().equals(topic));
+    }
 
-void abortTransaction() {
- KafkaFuture<Void> aborted = admin.abortTransaction(new AbortTransactionSpec(first(), Long.MAX_VALUE, (short) 0, 0)).all();
- Clients.done(aborted);
- assertThat(aborted.isCompletedExceptionally()).isFalse();
-}
+    void abortTransaction() {
+        KafkaFuture<Void> aborted = admin.abortTransaction(
+                        new AbortTransactionSpec(first(), Long.MAX_VALUE, (short) 0, 0))
+                .all();
+        Clients.done(aborted);
+        assertThat(aborted.isCompletedExceptionally()).isFalse();
+    }
 
-void describeProducers() {
+    void describeProducers() {
         assertThat(Clients.get(admin.describeProducers(List.of(first())).partitionResult(first()))
                         .activeProducers())
                 .singleElement()

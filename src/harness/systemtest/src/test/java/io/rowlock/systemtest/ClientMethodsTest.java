@@ -1,7 +1,6 @@
 package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.ServerProcess;
@@ -12,14 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import java.util.Set;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -152,18 +150,20 @@ class ClientMethodsTest {
     }
 
     @Test
-void transactions() {
- try (Producer<byte[], byte[]> producer = Clients.producer(server, Map.of("transactional.id", Clients.uniqueName("methods")));
-      Consumer<byte[], byte[]> consumer = Clients.consumer(server, Map.of("group.id", Clients.uniqueName("methods")))) {
-  producer.initTransactions();
-  producer.beginTransaction();
-  producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), null, new byte[1]));
-  producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(1)), consumer.groupMetadata());
-  producer.commitTransaction();
-  producer.beginTransaction();
-  producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(2)), consumer.groupMetadata());
-  producer.abortTransaction();
-  assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
- }
+    void transactions() {
+        try (Producer<byte[], byte[]> producer =
+                        Clients.producer(server, Map.of("transactional.id", Clients.uniqueName("methods")));
+                Consumer<byte[], byte[]> consumer =
+                        Clients.consumer(server, Map.of("group.id", Clients.uniqueName("methods")))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), null, new byte[1]));
+            producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(1)), consumer.groupMetadata());
+            producer.commitTransaction();
+            producer.beginTransaction();
+            producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(2)), consumer.groupMetadata());
+            producer.abortTransaction();
+            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
+        }
     }
 }

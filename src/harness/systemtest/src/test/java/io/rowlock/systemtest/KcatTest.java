@@ -1,7 +1,6 @@
 package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ServerProcess;
@@ -144,8 +143,8 @@ class KcatTest {
 
     @Test
     void producesInATransaction(ServerProcess server) {
-String topic = Clients.topic(server, "kcat-transaction", 1, Map.of());
-kcat(server, "one\n", "-P", "-t", topic, "-X", "transactional.id=" + topic);
-assertThat(kcat(server, "", "-C", "-t", topic, "-e").out()).contains("one");
+        String topic = Clients.topic(server, "kcat-transaction", 1, Map.of());
+        kcat(server, "one\n", "-P", "-t", topic, "-X", "transactional.id=" + topic);
+        assertThat(kcat(server, "", "-C", "-t", topic, "-e").out()).contains("one");
     }
 }

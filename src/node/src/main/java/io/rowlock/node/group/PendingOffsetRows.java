@@ -160,7 +160,12 @@ final class PendingOffsetRows {
                 Set<Integer> lost = new HashSet<>(held.keySet());
                 lost.removeAll(Set.of((Integer[]) result.getArray(1).getArray()));
                 return new TransactionStore.PendingResult(
-                        lost, Set.of((Integer[]) result.getArray(2).getArray()), Set.of((UUID[]) result.getArray(3).getArray()), Stream.of((Integer[]) result.getArray(4).getArray()).map(place -> rows.get(place).commit().key()).collect(Collectors.toSet()));
+                        lost,
+                        Set.of((Integer[]) result.getArray(2).getArray()),
+                        Set.of((UUID[]) result.getArray(3).getArray()),
+                        Stream.of((Integer[]) result.getArray(4).getArray())
+                                .map(place -> rows.get(place).commit().key())
+                                .collect(Collectors.toSet()));
             }
         }
     }

@@ -174,13 +174,15 @@ final class SlotRows {
     }
 
     /** Like {@link #bind}, and sets the next parameters to {@code more}. */
-static void bindAll(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
- bind(write, held);
- for (int i = 0; i < more.length; i++) { write.setObject(3 + i, more[i]); }
-}
+    static void bindAll(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
+        bind(write, held);
+        for (int i = 0; i < more.length; i++) {
+            write.setObject(3 + i, more[i]);
+        }
+    }
 
-/** Sets the first two parameters to slots and their epochs. */
-static void bind(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
+    /** Sets the first two parameters to slots and their epochs. */
+    static void bind(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
         short[] slots = new short[held.size()];
         long[] epochs = new long[held.size()];
         int i = 0;

@@ -1,27 +1,28 @@
 package io.rowlock.node.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.node.metadata.PostgresResource;
-import jakarta.inject.Inject;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.group.store.GroupStore;
-import java.util.List;
 import io.rowlock.broker.cluster.store.MetadataStore;
-import io.rowlock.node.metadata.PostgresMetadataStore;
-import java.sql.SQLException;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import io.rowlock.node.metadata.TestDatabase;
-import io.rowlock.node.metadata.Transaction;
+import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionStoreContract;
+import io.rowlock.node.metadata.PostgresMetadataStore;
+import io.rowlock.node.metadata.PostgresResource;
+import io.rowlock.node.metadata.TestDatabase;
+import io.rowlock.node.metadata.Transaction;
 import io.rowlock.testkit.wait.Wait;
+import jakarta.inject.Inject;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** The contract, and both orders of the race between a decision and pending offsets. */
 @QuarkusTest
@@ -33,7 +34,8 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
     private final PostgresGroupStore groups;
 
     @Inject
-    PostgresTransactionStoreTest(AgroalDataSource dataSource, PostgresMetadataStore metadata, PostgresGroupStore groups) {
+    PostgresTransactionStoreTest(
+            AgroalDataSource dataSource, PostgresMetadataStore metadata, PostgresGroupStore groups) {
         this.dataSource = dataSource;
         this.metadata = metadata;
         this.groups = groups;
@@ -46,10 +48,14 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
     }
 
     @Override
-    protected MetadataStore metadata() { return metadata; }
+    protected MetadataStore metadata() {
+        return metadata;
+    }
 
     @Override
-    protected GroupStore groups() { return groups; }
+    protected GroupStore groups() {
+        return groups;
+    }
 
     /** Without the share lock, the offsets would be accepted and stay pending. */
     @Test
@@ -78,8 +84,11 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
     }
 
     private <T> CompletionStage<T> blocked(CompletionStage<T> call) {
-        String waiting = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'rowlock-coordinator' AND wait_event_type = 'Lock'";
-        Wait.until("the statement waits for a lock", () -> TestDatabase.ask(dataSource, waiting).equals("1"));
+        String waiting =
+                "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'rowlock-coordinator' AND wait_event_type = 'Lock'";
+        Wait.until(
+                "the statement waits for a lock",
+                () -> TestDatabase.ask(dataSource, waiting).equals("1"));
         return call;
     }
 }

@@ -57,7 +57,9 @@ record TxnOffsetCommitHandler(
         }
         Consumer<OffsetCommitResult> respond = result -> {
             for (Valid each : valid) {
-each.result().setErrorCode(errorOf(each.commit().key(), result, version).code());
+                each.result()
+                        .setErrorCode(
+                                errorOf(each.commit().key(), result, version).code());
             }
             reply.accept(response);
         };
@@ -124,11 +126,13 @@ each.result().setErrorCode(errorOf(each.commit().key(), result, version).code())
     }
 
     private static ErrorCode errorOf(OffsetKey key, OffsetCommitResult result, short version) {
- if (result.missingTopics().contains(key.topicId())) { return unknownTopic(version); }
- return result.positions().contains(key) ? ErrorCode.POLICY_VIOLATION : forVersion(result.error(), version);
-}
+        if (result.missingTopics().contains(key.topicId())) {
+            return unknownTopic(version);
+        }
+        return result.positions().contains(key) ? ErrorCode.POLICY_VIOLATION : forVersion(result.error(), version);
+    }
 
-/** The client must retry here, instead of looking for another group coordinator. */
+    /** The client must retry here, instead of looking for another group coordinator. */
     private static ErrorCode fromTransactionCoordinator(ErrorCode error) {
         return switch (error) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, CONCURRENT_TRANSACTIONS ->

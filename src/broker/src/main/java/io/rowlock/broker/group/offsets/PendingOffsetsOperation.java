@@ -58,7 +58,8 @@ public final class PendingOffsetsOperation extends StoreOperation {
                         held, operations.stream().map(each -> each.request).toList())
                 .thenApply(stored -> {
                     for (int index : stored.accepted()) {
-                        operations.get(index).result = new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics(), stored.positions());
+                        operations.get(index).result =
+                                new OffsetCommitResult(ErrorCode.NONE, stored.missingTopics(), stored.positions());
                     }
                     return stored.lostSlots();
                 });

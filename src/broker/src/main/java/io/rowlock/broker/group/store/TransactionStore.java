@@ -41,5 +41,6 @@ public interface TransactionStore {
      * @param missingTopics ids of topics that do not exist; only their offsets were skipped
      * @param positions the offsets that {@code rowlock.consume} controls, which were skipped too
      */
-    record PendingResult(Set<Integer> lostSlots, Set<Integer> accepted, Set<UUID> missingTopics, Set<OffsetKey> positions) {}
+    record PendingResult(
+            Set<Integer> lostSlots, Set<Integer> accepted, Set<UUID> missingTopics, Set<OffsetKey> positions) {}
 }

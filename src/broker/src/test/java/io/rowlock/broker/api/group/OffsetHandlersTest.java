@@ -253,7 +253,9 @@ class OffsetHandlersTest {
     void atFeatureLevel0ATransactionCoordinatorLookupFailsWithoutRetry(int version, ErrorCode error) {
         FindCoordinatorRequest request =
                 new FindCoordinatorRequest().setKeyType((byte) 1).setKey("t").setCoordinatorKeys(List.of("t"));
-        FindCoordinatorResponse answer = connection(version).answer(new FindCoordinatorHandler(coordinator, () -> MetadataImage.EMPTY), request); short code =
+        FindCoordinatorResponse answer =
+                connection(version).answer(new FindCoordinatorHandler(coordinator, () -> MetadataImage.EMPTY), request);
+        short code =
                 version < 4 ? answer.errorCode() : answer.coordinators().get(0).errorCode();
         assertThat(code).isEqualTo(error.code());
     }

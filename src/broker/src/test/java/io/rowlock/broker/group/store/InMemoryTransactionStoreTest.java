@@ -2,9 +2,9 @@ package io.rowlock.broker.group.store;
 
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
-import org.junit.jupiter.api.BeforeEach;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import org.junit.jupiter.api.BeforeEach;
 
 class InMemoryTransactionStoreTest extends TransactionStoreContract {
 
@@ -13,11 +13,17 @@ class InMemoryTransactionStoreTest extends TransactionStoreContract {
     private final InMemoryGroupStore groups = new InMemoryGroupStore(metadata, time);
 
     @BeforeEach
-    void fillTheCluster() { createNodeAndTopic(); }
+    void fillTheCluster() {
+        createNodeAndTopic();
+    }
 
     @Override
-    protected MetadataStore metadata() { return metadata; }
+    protected MetadataStore metadata() {
+        return metadata;
+    }
 
     @Override
-    protected GroupStore groups() { return groups; }
+    protected GroupStore groups() {
+        return groups;
+    }
 }

@@ -1,19 +1,20 @@
 package io.rowlock.broker.group.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
+
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import java.util.UUID;
-import io.rowlock.testkit.wait.Wait;
 
 /** The contract tests of {@link TransactionStore}. An implementation's test gives each test an empty cluster. */
 @Timeout(180)
@@ -36,15 +37,31 @@ public abstract class TransactionStoreContract {
     }
 
     protected final TransactionSnapshot state(long producerId, TransactionState state) {
-        return new TransactionSnapshot("id-" + producerId, 3, ProducerEpochs.first(producerId), 60_000, state, 1, false, Set.of(new PartitionId(topic, 0)), 10, 20);
+        return new TransactionSnapshot(
+                "id-" + producerId,
+                3,
+                ProducerEpochs.first(producerId),
+                60_000,
+                state,
+                1,
+                false,
+                Set.of(new PartitionId(topic, 0)),
+                10,
+                20);
     }
 
     protected final void write(long producerId, TransactionState state) {
-        assertThat(Wait.result(groups().transactions().write(held, List.of(state(producerId, state))))).isEmpty();
+        assertThat(Wait.result(groups().transactions().write(held, List.of(state(producerId, state)))))
+                .isEmpty();
     }
 
     protected final TransactionalOffsets offsets(long producerId, long offset) {
-        return new TransactionalOffsets("id-" + producerId, producerId, (short) 0, 1, List.of(GroupStoreContract.commit("g", topic, 0, offset)));
+        return new TransactionalOffsets(
+                "id-" + producerId,
+                producerId,
+                (short) 0,
+                1,
+                List.of(GroupStoreContract.commit("g", topic, 0, offset)));
     }
 
     private TransactionStore.PendingResult add(TransactionalOffsets... requests) {
@@ -58,13 +75,26 @@ public abstract class TransactionStoreContract {
 
     /** The committed offset, and -1 for a pending one. */
     protected final List<Long> fetch() {
-        return Wait.result(groups().fetchOffsets(List.of(new CommittedOffsetQuery("g", null).includingPending()))).get(0).stream().map(CommittedOffset::offset).toList();
+        return Wait.result(groups().fetchOffsets(List.of(new CommittedOffsetQuery("g", null).includingPending())))
+                .get(0)
+                .stream()
+                .map(CommittedOffset::offset)
+                .toList();
     }
 
     @Test
     void storesEveryFieldAndDeletesDeadIds() {
-        TransactionSnapshot odd = new TransactionSnapshot("a\0b", 1L << 40, new ProducerEpochs(8, (short) 0, 7, (short) 32766), 5, TransactionState.PREPARE_ABORT, 9, true,
-                Set.of(new PartitionId(topic, 2), new PartitionId(new UUID(9, 9), 0)), 11, 12);
+        TransactionSnapshot odd = new TransactionSnapshot(
+                "a\0b",
+                1L << 40,
+                new ProducerEpochs(8, (short) 0, 7, (short) 32766),
+                5,
+                TransactionState.PREPARE_ABORT,
+                9,
+                true,
+                Set.of(new PartitionId(topic, 2), new PartitionId(new UUID(9, 9), 0)),
+                11,
+                12);
         TransactionStore store = groups().transactions();
         Wait.result(store.write(held, List.of(odd)));
         assertThat(Wait.result(store.load(Set.of(GroupSlots.of("a\0b"))))).containsExactly(odd);
@@ -78,7 +108,9 @@ public abstract class TransactionStoreContract {
     void aCommitAppliesPendingOffsetsOnceAndAnAbortDropsThem() {
         begin(1, 10);
         assertThat(fetch()).containsExactly(-1L);
-        assertThat(Wait.result(groups().fetchOffsets(List.of(new CommittedOffsetQuery("g", null)))).get(0)).isEmpty();
+        assertThat(Wait.result(groups().fetchOffsets(List.of(new CommittedOffsetQuery("g", null))))
+                        .get(0))
+                .isEmpty();
         write(1, TransactionState.PREPARE_COMMIT);
         assertThat(fetch()).containsExactly(10L);
         begin(2, 20);
@@ -93,7 +125,15 @@ public abstract class TransactionStoreContract {
         write(1, TransactionState.ONGOING);
         write(2, TransactionState.PREPARE_COMMIT);
         List<OffsetCommit> stale = offsets(1, 99).offsets();
-        assertThat(add(offsets(1, 4), offsets(1, 5), new TransactionalOffsets("id-1", 1, (short) 1, 1, stale), new TransactionalOffsets("id-1", 1, (short) 0, 0, stale), offsets(2, 99), offsets(3, 99)).accepted()).containsOnly(0, 1);
+        assertThat(add(
+                                offsets(1, 4),
+                                offsets(1, 5),
+                                new TransactionalOffsets("id-1", 1, (short) 1, 1, stale),
+                                new TransactionalOffsets("id-1", 1, (short) 0, 0, stale),
+                                offsets(2, 99),
+                                offsets(3, 99))
+                        .accepted())
+                .containsOnly(0, 1);
         write(1, TransactionState.PREPARE_COMMIT);
         assertThat(fetch()).containsExactly(5L);
     }
@@ -118,10 +158,13 @@ public abstract class TransactionStoreContract {
     void aFencedCoordinatorChangesNothing() {
         begin(1, 10);
         Wait.result(groups().acquireSlots(1, brokerEpoch));
-        assertThat(Wait.result(groups().transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT))))).isEqualTo(held.keySet());
-        assertThat(add(offsets(1, 11))).isEqualTo(new TransactionStore.PendingResult(held.keySet(), Set.of(), Set.of(), Set.of()));
+        assertThat(Wait.result(groups().transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT)))))
+                .isEqualTo(held.keySet());
+        assertThat(add(offsets(1, 11)))
+                .isEqualTo(new TransactionStore.PendingResult(held.keySet(), Set.of(), Set.of(), Set.of()));
         assertThat(fetch()).containsExactly(-1L);
-        assertThat(Wait.result(groups().transactions().findByProducerId(1))).containsExactly(state(1, TransactionState.ONGOING));
+        assertThat(Wait.result(groups().transactions().findByProducerId(1)))
+                .containsExactly(state(1, TransactionState.ONGOING));
     }
 
     @Test

@@ -1,23 +1,24 @@
 package io.rowlock.broker.transaction.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.rowlock.broker.transaction.state.TransactionCommand.Init;
-import io.rowlock.broker.transaction.state.TransactionCommand.Add;
-import io.rowlock.broker.transaction.state.TransactionCommand.End;
-import io.rowlock.broker.transaction.state.TransactionCommand.Abort;
-import io.rowlock.broker.transaction.state.TransactionCommand.Verify;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.util.List;
-import java.util.Objects;
+
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.group.store.ProducerEpochs;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.broker.transaction.state.TransactionCommand.Abort;
+import io.rowlock.broker.transaction.state.TransactionCommand.Add;
+import io.rowlock.broker.transaction.state.TransactionCommand.End;
+import io.rowlock.broker.transaction.state.TransactionCommand.Init;
+import io.rowlock.broker.transaction.state.TransactionCommand.Verify;
+import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 
 class TransactionMachineTest {
 
@@ -32,7 +33,17 @@ class TransactionMachineTest {
     private TransactionSnapshot state = empty(E0);
 
     private static TransactionSnapshot empty(short epoch) {
-        return new TransactionSnapshot("t", 5, new ProducerEpochs(7, epoch, 7, (short) -1), 1_000, TransactionState.EMPTY, 0, false, Set.of(), -1, 0);
+        return new TransactionSnapshot(
+                "t",
+                5,
+                new ProducerEpochs(7, epoch, 7, (short) -1),
+                1_000,
+                TransactionState.EMPTY,
+                0,
+                false,
+                Set.of(),
+                -1,
+                0);
     }
 
     /** Producer id 8 is the next unused one. */
