@@ -13,7 +13,7 @@ public final class ClientPatterns {
     private static final long PATTERN_SIZE_MAX = 100_000;
 
     private static final int PATTERN_LENGTH_MAX = 1_000;
-    private static final Pattern REPETITION = Pattern.compile("\\{(?:\\d*,)?(\\d{1,9}),?\\}");
+    private static final String REPETITION = "\\{(?:\\d*,)?(\\d{1,9}),?\\}";
 
     private ClientPatterns() {}
 
@@ -32,7 +32,7 @@ public final class ClientPatterns {
             return true;
         }
         long size = pattern.length();
-        for (Matcher repetition = REPETITION.matcher(pattern); size <= PATTERN_SIZE_MAX && repetition.find(); ) {
+        for (Matcher repetition = Pattern.compile(REPETITION).matcher(pattern); size <= PATTERN_SIZE_MAX && repetition.find(); ) {
             // Only a repeated group or repetition can contain another repetition.
             boolean nested = repetition.start() > 0 && ")}?*+E".indexOf(pattern.charAt(repetition.start() - 1)) >= 0;
             long count = Math.max(1, Long.parseLong(repetition.group(1)));
