@@ -35,6 +35,7 @@
     <module>src/example/warehouse</module>
     <module>src/harness/testkit</module>
     <module>src/harness/kafka-peer</module>
+    <module>src/harness/sql-app</module>
     <module>src/harness/systemtest</module>
     <module>src/harness/contract</module>
     <module>src/harness/connector-contract</module>

@@ -1,0 +1,26 @@
+package io.rowlock.sqlapp;
+
+import io.quarkus.hibernate.orm.panache.PanacheEntityBase;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+
+/** The effect of one record. */
+@Entity
+public class Entry extends PanacheEntityBase {
+
+    @Id
+    @GeneratedValue(strategy = GenerationType.IDENTITY)
+    public long id;
+
+    public String channel = "";
+    public String text = "";
+
+    static void store(String channel, String text) {
+        Entry entry = new Entry();
+        entry.channel = channel;
+        entry.text = text;
+        entry.persistAndFlush();
+    }
+}

@@ -1,0 +1,124 @@
+package io.rowlock.sqlapp;
+
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.rowlock.client.RecordHeader;
+import io.rowlock.connector.ProducerRecord;
+import io.rowlock.connector.Record;
+import io.smallrye.reactive.messaging.MutinyEmitter;
+import io.smallrye.reactive.messaging.annotations.Blocking;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
+import jakarta.transaction.Transactional;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.eclipse.microprofile.faulttolerance.Retry;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+
+/**
+ * The methods of the channels. Each writes first, and then fails if the value says so: {@code poison} always, {@code flaky} twice with
+ * a checked exception, and {@code rollback} twice without an exception.
+ */
+@Singleton
+public class Handlers {
+
+    private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
+    private final Emitter<String> notes;
+    private final MutinyEmitter<ProducerRecord<String, String>> tombstones;
+    private final DataSource cluster;
+
+    Handlers(
+            @Channel("notes") Emitter<String> notes,
+            @Channel("tombstones") MutinyEmitter<ProducerRecord<String, String>> tombstones,
+            @Named("cluster") DataSource cluster) {
+        this.notes = notes;
+        this.tombstones = tombstones;
+        this.cluster = cluster;
+    }
+
+    @Incoming("orders")
+    @Outgoing("receipts")
+    @Transactional
+    Record<String, String> order(String value) throws IOException {
+        store("orders", value);
+        return Record.of("key-" + value, value);
+    }
+
+    @Incoming("letters")
+    @Transactional
+    void letter(String value) throws IOException {
+        notes.send(value).toCompletableFuture().join();
+        tombstones.sendAndAwait(new ProducerRecord<>(
+                "tombstones", 2, null, value, null, List.of(new RecordHeader("h", new byte[] {-1}))));
+        store("letters", value);
+    }
+
+    @Incoming("retried")
+    @Transactional
+    @Retry(retryOn = IOException.class, jitter = 0)
+    void retried(String value) throws IOException {
+        store("retried", value);
+    }
+
+    @Incoming("batches")
+    @Transactional
+    void batch(List<Integer> values) throws IOException {
+        for (int value : values) {
+            store("batches", Integer.toString(value));
+        }
+    }
+
+    @Incoming("parallel")
+    @Transactional
+    @Blocking(ordered = false)
+    void parallel(String value) throws IOException {
+        store("parallel", value);
+    }
+
+    @Incoming("clustered")
+    @Transactional
+    void clustered(String value) throws IOException, SQLException {
+        storeInCluster("clustered", value);
+    }
+
+    @Incoming("delayed")
+    @Transactional
+    void delayed(String value) throws IOException, SQLException {
+        storeInCluster("delayed", value);
+    }
+
+    private void store(String channel, String value) throws IOException {
+        Entry.store(channel, value);
+        failOnRequest(channel, value);
+    }
+
+    private void storeInCluster(String channel, String value) throws IOException, SQLException {
+        try (Connection connection = cluster.getConnection();
+                PreparedStatement insert =
+                        connection.prepareStatement("INSERT INTO public.entry (channel, text) VALUES (?, ?)")) {
+            insert.setString(1, channel);
+            insert.setString(2, value);
+            insert.executeUpdate();
+        }
+        failOnRequest(channel, value);
+    }
+
+    private void failOnRequest(String channel, String value) throws IOException {
+        boolean isEarly = attempts.merge(channel + value, 1, Integer::sum) <= 2;
+        if (value.equals("poison")) {
+            throw new IllegalArgumentException(value);
+        } else if (value.equals("flaky") && isEarly) {
+            throw new IOException(value);
+        } else if (value.equals("rollback") && isEarly) {
+            QuarkusTransaction.setRollbackOnly();
+        }
+    }
+}
