@@ -32,7 +32,8 @@ public final class ClientPatterns {
             return true;
         }
         long size = pattern.length();
-        for (Matcher repetition = Pattern.compile(REPETITION).matcher(pattern); size <= PATTERN_SIZE_MAX && repetition.find(); ) {
+        for (Matcher repetition = Pattern.compile(REPETITION).matcher(pattern);
+                size <= PATTERN_SIZE_MAX && repetition.find(); ) {
             // Only a repeated group or repetition can contain another repetition.
             boolean nested = repetition.start() > 0 && ")}?*+E".indexOf(pattern.charAt(repetition.start() - 1)) >= 0;
             long count = Math.max(1, Long.parseLong(repetition.group(1)));

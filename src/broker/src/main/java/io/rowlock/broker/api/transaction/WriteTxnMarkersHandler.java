@@ -59,7 +59,8 @@ record WriteTxnMarkersHandler(LeaderMarkers leader, Supplier<MetadataImage> imag
                     .setProducerId(marker.producerId())
                     .setTopics(topics));
         }
-        CompletableFuture.allOf(aborts.toArray(CompletableFuture<?>[]::new)).whenComplete((done, failure) -> {
+        CompletionStage<Void> all = CompletableFuture.allOf(aborts.toArray(CompletableFuture<?>[]::new));
+        all.whenComplete((done, failure) -> {
             if (failure == null) {
                 reply.accept(new WriteTxnMarkersResponse().setMarkers(results));
             } else {
