@@ -131,3 +131,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Groups coordinated by {{ $labels.instance }} have been rebalancing for 15 minutes"
+      - alert: RowlockOutboxFallsBehind
+        expr: max by (source) (rowlock_outbox_backlog_age_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The oldest row of outbox {{ $labels.source }} has waited for {{ $value }} seconds"
+      - alert: RowlockOutboxRelayFails
+        expr: min by (source) (rowlock_outbox_relay_failing) == 1 or max by (source) (rowlock_outbox_relay_active) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No node relays outbox {{ $labels.source }}"
+      - alert: RowlockOutboxRowsParked
+        expr: max by (source) (rowlock_outbox_parked_records) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Outbox {{ $labels.source }} has {{ $value }} parked rows"

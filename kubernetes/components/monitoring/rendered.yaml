@@ -176,6 +176,29 @@ spec:
       for: 15m
       labels:
         severity: warning
+    - alert: RowlockOutboxFallsBehind
+      annotations:
+        summary: The oldest row of outbox {{ $labels.source }} has waited for {{ $value
+          }} seconds
+      expr: max by (source) (rowlock_outbox_backlog_age_seconds) > 60
+      for: 5m
+      labels:
+        severity: warning
+    - alert: RowlockOutboxRelayFails
+      annotations:
+        summary: No node relays outbox {{ $labels.source }}
+      expr: min by (source) (rowlock_outbox_relay_failing) == 1 or max by (source) (rowlock_outbox_relay_active)
+        == 0
+      for: 5m
+      labels:
+        severity: warning
+    - alert: RowlockOutboxRowsParked
+      annotations:
+        summary: Outbox {{ $labels.source }} has {{ $value }} parked rows
+      expr: max by (source) (rowlock_outbox_parked_records) > 0
+      for: 1m
+      labels:
+        severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -17,6 +17,9 @@ import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
@@ -53,6 +56,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -141,6 +145,7 @@ public final class Broker {
     private final Authenticator authenticator;
     private final Authorizer authorizer;
     private final PeerRequests peerRequests;
+    private final RelayEnvironment relayEnvironment;
     private volatile @Nullable ElectionTasks electionTasks;
     private volatile @Nullable ReplicaFetcherManager replication;
 
@@ -212,6 +217,18 @@ public final class Broker {
                 config.nodeId(), partitionServices.contents().path());
         this.coordinators = new Coordinators(
                 config, ports, stores, threads, metadata, partitionServices.partitions(), peerRequests);
+        this.relayEnvironment = OutboxServices.create(
+                config,
+                ports,
+                stores.metadata(),
+                metadata,
+                liveSettings,
+                partitionServices,
+                threads.readers(),
+                peerRequests,
+                authorizer,
+                quotas,
+                this::shouldDisconnectClients);
         this.connections = new ConnectionResources(
                 ConnectionLimits.defaults()
                         .withFrameBytesMax(settings.socketRequestMaxBytes())
@@ -348,6 +365,11 @@ public final class Broker {
      */
     public CompletionStage<Void> startGroups(LongSupplier brokerEpoch, BooleanSupplier mayFence) {
         return coordinators.start(brokerEpoch, mayFence, this::mayBeFenced);
+    }
+
+    /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the thread. */
+    public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread) {
+        return new OutboxRelay(name, source, relayEnvironment, thread);
     }
 
     /** Whether this node's replica of the partition is offline. */

@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.broker.security.AuthorizationMode;
@@ -98,6 +99,7 @@ public final class RunningBroker {
 
     private final Dependencies dependencies;
     private final Broker broker;
+    private final RunningRelays relays;
     private final ThreadWatchdog watch;
     private final BrokerHealth health;
     private final List<KafkaListener> peerListeners = new CopyOnWriteArrayList<>();
@@ -118,6 +120,7 @@ public final class RunningBroker {
                 dependencies.stores(),
                 dependencies.metadata(),
                 Broker.Lease.of(dependencies.membership()));
+        this.relays = new RunningRelays(broker, RunningBroker::uncaught);
         this.reachability = new PeerReachability(
                 config.nodeId(),
                 dependencies.metadata()::image,
@@ -155,6 +158,15 @@ public final class RunningBroker {
         return health;
     }
 
+    /**
+     * Relays an outbox from now on, and closes the source when the broker stops. Any thread.
+     *
+     * @throws IllegalArgumentException if the name is taken
+     */
+    public void attachOutbox(String name, OutboxSource source) {
+        relays.attach(name, source);
+    }
+
     /** Reports requests to {@code trace} from now on. */
     public void trace(RequestTrace trace) {
         broker.trace(trace);
@@ -168,6 +180,7 @@ public final class RunningBroker {
         gate.run(() -> {
             broker.read(sink);
             dependencies.membership().read(sink);
+            relays.read(sink);
             watch.read(sink);
         });
     }
@@ -306,6 +319,7 @@ public final class RunningBroker {
     }
 
     private void shutDown() throws Exception {
+        relays.stop();
         watch.stop();
         IsolationMonitor watching = isolationMonitor;
         if (watching != null) {

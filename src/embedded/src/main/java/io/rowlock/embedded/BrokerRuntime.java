@@ -19,6 +19,8 @@ import io.rowlock.net.server.ListenException;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.sql.JdbcOutboxSource;
+import io.rowlock.sql.SourceSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -58,6 +60,7 @@ final class BrokerRuntime implements AutoCloseable {
 
     private final BrokerSecurity security;
     private final int port;
+    private final RunningBroker broker;
     /** Null if the client listener is not secured. */
     private final @Nullable AdminListener admin;
 
@@ -72,7 +75,7 @@ final class BrokerRuntime implements AutoCloseable {
             admin = listener.protocol() == SecurityProtocol.PLAINTEXT
                     ? null
                     : new AdminListener(freePortOtherThan(port), listener.authenticates());
-            serve(
+            broker = serve(
                     dataDirectory == null
                             ? new TemporaryStorage(clock, random)
                             : new PersistentStorage(dataDirectory, clock, random),
@@ -113,7 +116,7 @@ final class BrokerRuntime implements AutoCloseable {
         }
     }
 
-    private void serve(Storage storage, BrokerSettings settings) throws Exception {
+    private RunningBroker serve(Storage storage, BrokerSettings settings) throws Exception {
         SystemScheduler scheduler = new SystemScheduler("rowlock-timers", BrokerRuntime::uncaught);
         parts.add(scheduler);
         LogDirectory directory = storage.open(parts);
@@ -132,14 +135,15 @@ final class BrokerRuntime implements AutoCloseable {
             Blocking.await("Loading the users and ACLs", metadata.awaitVersion(security.store(store)));
         }
 
-        RunningBroker broker = RunningBroker.start(
+        RunningBroker started = RunningBroker.start(
                 new Broker.Config(NODE_ID, Durability.ASYNC, 0, settings, EVENT_LOOPS),
                 new Broker.Ports(clock, scheduler, random, new NoLogLevels()),
                 new RunningBroker.Dependencies(
                         vertx, directory, new Broker.Stores(store, storage.groups(store), store), membership, metadata),
                 List.of(),
                 listeners());
-        parts.add(broker::stop);
+        parts.add(started::stop);
+        return started;
     }
 
     private List<RunningBroker.Address> listeners() {
@@ -175,6 +179,10 @@ final class BrokerRuntime implements AutoCloseable {
 
     int port() {
         return port;
+    }
+
+    void attachOutbox(SourceSettings source) {
+        broker.attachOutbox(source.name(), JdbcOutboxSource.of(source));
     }
 
     BrokerSecurity security() {

@@ -1,7 +1,9 @@
 package io.rowlock.embedded;
 
+import io.rowlock.sql.SourceSettings;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker inside this JVM. Any Kafka client can connect to it at {@link #bootstrapServers()}.
@@ -93,6 +95,18 @@ public final class EmbeddedBroker implements AutoCloseable {
      */
     public void reset() {
         new BrokerReset(administration, declared).run();
+    }
+
+    /**
+     * Relays the outbox of a PostgreSQL database from now on. The relay waits until the database is reachable and has Rowlock's
+     * functions, which {@link io.rowlock.sql.InstallScript} installs. The ACLs of the role that called {@code rowlock.produce} apply.
+     *
+     * @param name the source's name in the log
+     * @param username the role that installed the functions
+     * @throws IllegalArgumentException if the name or the URL is invalid, or the name is taken
+     */
+    public void attachOutbox(String name, String jdbcUrl, @Nullable String username, @Nullable String password) {
+        engine.attachOutbox(new SourceSettings(name, jdbcUrl, username, password, null));
     }
 
     void createDeclared() {

@@ -8,6 +8,7 @@ import io.rowlock.broker.security.acl.PatternType;
 import io.rowlock.broker.security.acl.Permission;
 import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.sql.SourceSettings;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ public final class EmbeddedBrokerBuilder {
     private final Map<String, InitialUser> users = new HashMap<>();
     private final List<String> superUsers = new ArrayList<>();
     private final List<Acl> acls = new ArrayList<>();
+    private final List<SourceSettings> outboxSources = new ArrayList<>();
     private @Nullable ListenerKey key;
     private int port;
     private boolean closesAtExit = true;
@@ -80,6 +82,13 @@ public final class EmbeddedBrokerBuilder {
     /** Like {@link #topic(String, int)}, with topic settings under Kafka's names, such as {@code cleanup.policy}. */
     public EmbeddedBrokerBuilder topic(String name, int partitions, Map<String, String> configs) {
         topics.add(new TopicToCreate(name, partitions, configs));
+        return this;
+    }
+
+    /** Relays the outbox of a PostgreSQL database, as {@link EmbeddedBroker#attachOutbox} does. */
+    public EmbeddedBrokerBuilder outboxSource(
+            String name, String jdbcUrl, @Nullable String username, @Nullable String password) {
+        outboxSources.add(new SourceSettings(name, jdbcUrl, username, password, null));
         return this;
     }
 
@@ -171,12 +180,11 @@ public final class EmbeddedBrokerBuilder {
         if (!authenticates && !acls.isEmpty()) {
             throw new EmbeddedBrokerException("ACLs need authentication: declare a user, or call mutualTls", null);
         }
-        EmbeddedBroker broker = new EmbeddedBroker(
-                BrokerRuntime.start(port, dataDirectory, checked(authenticates), security),
-                List.copyOf(topics),
-                closesAtExit);
+        BrokerRuntime runtime = BrokerRuntime.start(port, dataDirectory, checked(authenticates), security);
+        EmbeddedBroker broker = new EmbeddedBroker(runtime, List.copyOf(topics), closesAtExit);
         try {
             broker.createDeclared();
+            outboxSources.forEach(runtime::attachOutbox);
         } catch (RuntimeException e) {
             broker.close();
             throw e;

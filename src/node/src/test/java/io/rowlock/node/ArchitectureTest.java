@@ -91,7 +91,7 @@ class ArchitectureTest {
             .layer("wire")
             .definedBy("io.rowlock.broker.wire..")
             .layer("api")
-            .definedBy("io.rowlock.broker.api..")
+            .definedBy("io.rowlock.broker.api..", "io.rowlock.broker.outbox..")
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",

@@ -254,7 +254,7 @@ $$;
 CREATE OR REPLACE FUNCTION rowlock.outbox_write(
     expected_token bigint, lease_ms bigint,
     park_ids bigint[], park_lanes text[], park_reasons text[], park_messages text[],
-    finished_lanes text[], released_lanes text[], hold_ids bigint[], hold_lanes text[],
+    finished_lanes text[], cancelled_lanes text[], released_lanes text[], hold_ids bigint[], hold_lanes text[],
     batch_lanes text[], producer_ids bigint[], producer_epochs integer[], leader_epochs integer[], high_watermarks bigint[], batch_rows text[])
 RETURNS boolean
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
@@ -287,6 +287,9 @@ BEGIN
             DELETE FROM rowlock.outbox WHERE lane = finished.lane AND id = ANY (finished.row_ids);
         END IF;
     END LOOP;
+    IF cardinality(cancelled_lanes) > 0 THEN
+        DELETE FROM rowlock.outbox_batch WHERE lane = ANY (cancelled_lanes);
+    END IF;
     IF cardinality(released_lanes) > 0 THEN
         UPDATE rowlock.outbox SET lane = '' WHERE lane = ANY (released_lanes);
     END IF;

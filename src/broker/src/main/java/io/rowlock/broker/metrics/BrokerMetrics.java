@@ -115,6 +115,26 @@ public final class BrokerMetrics {
     public static final Metric REBALANCES = Metric.counter(
             "rowlock_group_rebalances_total", "Rebalances (new generations) of groups that this node coordinates");
 
+    public static final Metric OUTBOX_ACTIVE =
+            Metric.gauge("rowlock_outbox_relay_active", "1 if this node relays the outbox, otherwise 0", "source");
+    public static final Metric OUTBOX_FAILING = Metric.gauge(
+            "rowlock_outbox_relay_failing",
+            "1 if this node's last attempt to claim or relay the outbox failed, otherwise 0",
+            "source");
+    public static final Metric OUTBOX_RECORDS =
+            Metric.counter("rowlock_outbox_records_total", "Outbox rows that this node has relayed", "source");
+    public static final Metric OUTBOX_BACKLOG = Metric.gauge(
+            "rowlock_outbox_backlog_records",
+            "Outbox rows that wait for the relay, counted up to 100,000. Only the active node reports more than 0",
+            "source");
+    public static final Metric OUTBOX_AGE = Metric.gauge(
+            "rowlock_outbox_backlog_age_seconds",
+            "Age of the oldest waiting outbox row. Only the active node reports more than 0",
+            "source");
+    public static final Metric OUTBOX_PARKED = Metric.gauge(
+            "rowlock_outbox_parked_records",
+            "Parked outbox rows, counted up to 100,000. Only the active node reports more than 0",
+            "source");
     public static final Metric LEASE_HELD = Metric.gauge(
             "rowlock_lease_held",
             "1 while this node holds its lease, 0 if PostgreSQL did not confirm a renewal in time");
@@ -174,6 +194,12 @@ public final class BrokerMetrics {
                 COMPACTED_BYTES,
                 GROUPS,
                 REBALANCES,
+                OUTBOX_ACTIVE,
+                OUTBOX_FAILING,
+                OUTBOX_RECORDS,
+                OUTBOX_BACKLOG,
+                OUTBOX_AGE,
+                OUTBOX_PARKED,
                 LEASE_HELD,
                 LEASE_AGE,
                 LEASE_RENEWALS,

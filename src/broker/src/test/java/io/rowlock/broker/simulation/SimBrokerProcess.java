@@ -1,5 +1,7 @@
 package io.rowlock.broker.simulation;
 
+import java.util.List;
+import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
 import io.rowlock.broker.api.ListenerKind;
@@ -46,6 +48,7 @@ final class SimBrokerProcess {
     private final MetadataCache metadata;
     private final Broker broker;
     private final Membership membership;
+    private final List<OutboxRelay> relays;
     private boolean registered;
     private boolean stopping;
     private boolean serving;
@@ -73,6 +76,7 @@ final class SimBrokerProcess {
                 new Broker.Stores(store, new SimGroupStore(world.groupStore, line), store),
                 metadata,
                 Broker.Lease.of(membership));
+        this.relays = world.outboxes.stream().map(outbox -> broker.outboxRelay(outbox.name, outbox.over(line), process)).toList();
     }
 
     SimProcess process() {
@@ -189,6 +193,7 @@ final class SimBrokerProcess {
                 broker.startGroups(membership::brokerEpoch, membership::isSteady);
             }
             listen(SimWorld.CLIENT_PORT, ListenerKind.CLIENT);
+            relays.forEach(OutboxRelay::start);
         });
     }
 
@@ -205,6 +210,7 @@ final class SimBrokerProcess {
             ended.run();
             return;
         }
+        relays.forEach(OutboxRelay::stop);
         broker.controlledShutdown(HAND_OVER_MAX)
                 .thenCompose(any -> world.hasGroups ? broker.stopGroups() : CompletableFuture.completedFuture(null))
                 .thenCompose(any -> {

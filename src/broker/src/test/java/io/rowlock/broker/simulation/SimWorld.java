@@ -31,6 +31,10 @@ final class SimWorld {
     final InMemoryGroupStore groupStore;
     final StoreConditions conditions = new StoreConditions();
     final EventCounts events = new EventCounts();
+
+    /** The databases whose outboxes every node relays. */
+    final List<SimOutbox> outboxes = new ArrayList<>();
+
     final Map<String, String> settings;
     /** Whether the cluster has groups, which cost each node several store calls per second. */
     final boolean hasGroups;

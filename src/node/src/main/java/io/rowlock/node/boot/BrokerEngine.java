@@ -1,14 +1,18 @@
 package io.rowlock.node.boot;
 
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerHealth;
 import io.rowlock.broker.RunningBroker;
 import io.rowlock.broker.RunningBroker.Address;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.tls.ListenerCertificates;
+import io.rowlock.sql.JdbcOutboxSource;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -20,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 public class BrokerEngine implements Engine {
 
     private final ListenerCertificates certificates;
+    private final AgroalDataSource outboxPool;
     private volatile @Nullable RunningBroker broker;
 
-    BrokerEngine(ListenerCertificates certificates) {
+    BrokerEngine(ListenerCertificates certificates, @DataSource("coordinator") AgroalDataSource outboxPool) {
+        this.outboxPool = outboxPool;
         this.certificates = certificates;
     }
 
@@ -55,6 +61,8 @@ public class BrokerEngine implements Engine {
                 .findFirst()
                 .filter(RequestTrace::isOn)
                 .ifPresent(started::trace);
+        started.attachOutbox(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool));
+        settings.outboxSources().forEach(source -> started.attachOutbox(source.name(), JdbcOutboxSource.of(source)));
         broker = started;
     }
 

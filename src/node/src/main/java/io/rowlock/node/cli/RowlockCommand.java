@@ -52,7 +52,7 @@ import picocli.CommandLine.Unmatched;
             "6:A listener address cannot be used",
             "143:Stopped by SIGTERM"
         },
-        subcommands = {CheckSubcommand.class})
+        subcommands = {CheckSubcommand.class, SqlScriptSubcommand.class, InstallSqlSubcommand.class})
 public final class RowlockCommand implements Callable<Integer> {
 
     private static final String HELP = "help";

@@ -23,11 +23,16 @@ final class KnownKeys {
     private static final String LISTENER_KEYS =
             "host|port|advertised-host|advertised-port|protocol|tls-configuration-name|client-auth|tls-engine|sasl-mechanisms";
     private static final Pattern LISTENER = Pattern.compile("rowlock\\.listeners\\.[^.]+\\.(" + LISTENER_KEYS + ")");
+    private static final String SOURCE_KEYS = "url|username|password|principal";
+    private static final Pattern SOURCE =
+            Pattern.compile(Pattern.quote(OutboxSources.PREFIX) + "[^.]+\\.(" + SOURCE_KEYS + ")");
+    private static final Pattern SOURCE_VARIABLE =
+            Pattern.compile("ROWLOCK_OUTBOX_SOURCES_.+_(" + SOURCE_KEYS.toUpperCase(Locale.ROOT) + ")");
     private static final Pattern NOT_IN_A_VARIABLE = Pattern.compile("[^A-Z0-9\u0001]");
 
     private static final Set<String> FIXED = NodeKey.ALL.stream()
             .map(NodeKey::name)
-            .filter(name -> name.startsWith(ROOT) && !name.startsWith(LISTENERS))
+            .filter(name -> name.startsWith(ROOT) && !name.contains("<name>"))
             .collect(Collectors.toUnmodifiableSet());
 
     private KnownKeys() {}
@@ -35,6 +40,7 @@ final class KnownKeys {
     static boolean isKnown(String key) {
         return FIXED.contains(key)
                 || LISTENER.matcher(key).matches()
+                || SOURCE.matcher(key).matches()
                 || (key.startsWith(BROKER) && BrokerConfigs.find(key.substring(BROKER.length())) != null);
     }
 
@@ -96,6 +102,11 @@ final class KnownKeys {
                 keys.add(LISTENERS + listener + "." + last);
             }
         }
+        if (key.startsWith("rowlock.outbox.") && parts.length > 4) {
+            for (String last : SOURCE_KEYS.split("\\|")) {
+                keys.add(OutboxSources.PREFIX + parts[3] + "." + last);
+            }
+        }
         return keys;
     }
 
@@ -111,7 +122,10 @@ final class KnownKeys {
         }
         Pattern listener = Pattern.compile("ROWLOCK_LISTENERS_.+_("
                 + toVariable(LISTENER_KEYS.replace('|', '\u0001')).replace('\u0001', '|') + ")");
-        return listener.matcher(variable).matches() ? variable : null;
+        return listener.matcher(variable).matches()
+                        || SOURCE_VARIABLE.matcher(variable).matches()
+                ? variable
+                : null;
     }
 
     static String toVariable(String key) {

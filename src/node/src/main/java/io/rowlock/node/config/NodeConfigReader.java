@@ -140,6 +140,7 @@ public final class NodeConfigReader {
                 .withMapping(LeaseConfig.class)
                 .withMapping(LogConfig.class)
                 .withMapping(HealthConfig.class)
+                .withMapping(OutboxConfig.class)
                 // SettingNames reports unknown keys, and suggests the nearest known one.
                 .withValidateUnknown(false)
                 .build();
@@ -175,6 +176,7 @@ public final class NodeConfigReader {
                 config.getConfigMapping(HealthConfig.class),
                 BrokerValues.read(config, url.isBlank(), administrator, warnings::add),
                 administrator,
+                config.getConfigMapping(OutboxConfig.class),
                 url.isBlank() ? null : url,
                 text(config, START_TIMEOUT, ""));
         if (listeners.stream().anyMatch(listener -> listener.saslMechanisms().contains(SaslMechanism.OAUTHBEARER))) {

@@ -74,6 +74,19 @@ public record NodeKey(String name, String defaultValue, String description) {
                     "",
                     "The administrator's first password. It does not replace the password of an existing user."),
             new NodeKey(
+                    "rowlock.outbox.sources.<name>.url",
+                    "",
+                    "The JDBC URL of an application's database whose outbox the nodes relay. The name cluster is reserved."),
+            new NodeKey(
+                    "rowlock.outbox.sources.<name>.username",
+                    "",
+                    "The role that installed Rowlock's functions in that database."),
+            new NodeKey("rowlock.outbox.sources.<name>.password", "", "That role's password."),
+            new NodeKey(
+                    "rowlock.outbox.sources.<name>.principal",
+                    "",
+                    "The principal, such as User:shop, whose ACLs apply to all rows of the source. The default is User: and the role that called rowlock.produce."),
+            new NodeKey(
                     "rowlock.lease.ttl",
                     "6s",
                     "How long the node's lease lasts without a renewal, from 2s to"

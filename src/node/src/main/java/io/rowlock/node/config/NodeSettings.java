@@ -5,6 +5,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.SystemLimits;
+import io.rowlock.sql.SourceSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param diskReserveBytes the disk space that records must leave free
  * @param broker Kafka's settings
  * @param administrator the first administrator, if one is configured
+ * @param outboxSources the applications' databases, in order of their names
  * @param databaseUrl null for the embedded PostgreSQL
  * @param databaseStartTimeout how long a start waits for PostgreSQL, 1 second to 1 hour
  */
@@ -41,6 +43,7 @@ public record NodeSettings(
         long diskReserveBytes,
         BrokerSettings broker,
         @Nullable InitialUser administrator,
+        List<SourceSettings> outboxSources,
         @Nullable String databaseUrl,
         Duration databaseStartTimeout) {
 
@@ -82,6 +85,7 @@ public record NodeSettings(
             HealthConfig health,
             BrokerSettings broker,
             @Nullable InitialUser administrator,
+            OutboxConfig outbox,
             @Nullable String databaseUrl,
             String databaseStartTimeout) {
         if (databaseUrl != null && !DatabaseUrl.isForPostgres(databaseUrl)) {
@@ -109,6 +113,7 @@ public record NodeSettings(
                 ValueParser.bytes("rowlock.log.disk-reserve", log.diskReserve()),
                 broker,
                 administrator,
+                OutboxSources.read(outbox),
                 databaseUrl,
                 ValueParser.duration(
                         NodeConfigReader.START_TIMEOUT,

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +94,39 @@ public final class AutoTopicCreation {
             create(wanted, onCreated);
         }
         return errors;
+    }
+
+    /**
+     * Creates the topics that {@code image} lacks, and completes with the reason for each one that was rejected. Fails if the store
+     * fails or the disk is full, because a later attempt may succeed.
+     */
+    public CompletionStage<Map<String, String>> createMissing(Collection<String> names, MetadataImage image) {
+        if (creator.isDiskFull()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the disk is too full to create a topic"));
+        }
+        Map<String, String> errors = new HashMap<>();
+        List<NewTopic> wanted = new ArrayList<>();
+        TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat, creator.ignoresCase());
+        for (String name : names) {
+            TopicDecision decision = planner.plan(name);
+            if (decision instanceof Reject reject) {
+                errors.put(name, reject.message());
+            } else if (decision instanceof Create create) {
+                wanted.add(create.topic());
+            }
+        }
+        if (wanted.isEmpty()) {
+            return CompletableFuture.completedFuture(errors);
+        }
+        return creator.create(wanted).thenApply(outcomes -> {
+            report(wanted, outcomes, null, created -> {});
+            for (int i = 0; i < wanted.size(); i++) {
+                if (outcomes.get(i) instanceof Outcome.Rejected rejected) {
+                    errors.put(wanted.get(i).name(), rejected.rejection().message());
+                }
+            }
+            return errors;
+        });
     }
 
     private void create(List<NewTopic> topics, Consumer<String> onCreated) {

@@ -4,6 +4,7 @@ import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.internal.metadata.TopicLeaders;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
 import io.rowlock.ports.RandomSource;
+import io.rowlock.protocol.record.Murmur2;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.rowlock.client.internal.producer;
 
+import io.rowlock.protocol.record.Murmur2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import net.jqwik.api.ForAll;

@@ -1,7 +1,7 @@
-package io.rowlock.client.internal.producer;
+package io.rowlock.protocol.record;
 
 /** The 32-bit Murmur2 hash with Kafka's seed, which Kafka's clients use to map keys to partitions. */
-final class Murmur2 {
+public final class Murmur2 {
 
     private static final int SEED = 0x9747b28c;
     private static final int M = 0x5bd1e995;
@@ -9,7 +9,7 @@ final class Murmur2 {
 
     private Murmur2() {}
 
-    static int hash(byte[] bytes) {
+    public static int hash(byte[] bytes) {
         int h = SEED ^ bytes.length;
         int whole = bytes.length & ~3;
         for (int i = 0; i < whole; i += 4) {

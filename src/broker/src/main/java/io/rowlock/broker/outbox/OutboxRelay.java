@@ -1,0 +1,203 @@
+package io.rowlock.broker.outbox;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.store.StoreCalls;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.ports.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves one source on one node. It waits for the source's lease, then runs a {@link RelaySession}, and polls less often the longer
+ * the outbox stays empty. Thread-safe.
+ */
+public final class OutboxRelay {
+    private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
+
+    private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
+
+    /** Longer than the claim interval, so that another node gets its turn after a failure. */
+    private static final Duration FAILURE_PAUSE = Duration.ofMillis(1_500);
+
+    private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL_MAX = Duration.ofMillis(500);
+
+    /** The poll interval is the idle time divided by this. */
+    private static final int IDLE_DIVISOR = 100;
+
+    private static final Duration BACKLOG_INTERVAL = Duration.ofSeconds(10);
+
+    private final String name;
+    private final OutboxSource source;
+    private final RelayEnvironment environment;
+    private final Executor thread;
+    private final OutageLogger outage;
+    private final LongAdder relayedRows = new LongAdder();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+    private volatile boolean stopping;
+    private volatile boolean failing;
+    private volatile OutboxSource.Backlog backlog = OutboxSource.Backlog.NONE;
+    private volatile @Nullable RelaySession session;
+
+    // Confined to the thread.
+    private Scheduler.@Nullable Timer timer;
+    private long activeNanos;
+    private long backlogDueNanos;
+
+    /** @param thread runs one task at a time, and serves only this relay, because the source may block it */
+    public OutboxRelay(String name, OutboxSource source, RelayEnvironment environment, Executor thread) {
+        this.name = name;
+        this.source = source;
+        this.environment = environment;
+        this.thread = thread;
+        this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
+        this.activeNanos = environment.clock().monotonicNanos() - POLL_INTERVAL_MAX.toNanos() * IDLE_DIVISOR;
+    }
+
+    public void start() {
+        thread.execute(this::step);
+    }
+
+    /** Releases the lease after the current round. Never fails, but takes as long as the source does. */
+    public CompletionStage<Void> stop() {
+        stopping = true;
+        thread.execute(() -> {
+            if (timer != null) {
+                timer.cancel();
+                wake();
+            }
+        });
+        return stopped;
+    }
+
+    private void wake() {
+        if (timer != null) {
+            timer = null;
+            step();
+        }
+    }
+
+    private void step() {
+        boolean last = stopping;
+        StoreCalls.call(() -> act(last))
+                .exceptionallyComposeAsync(this::recover, thread)
+                .thenAcceptAsync(
+                        pause -> {
+                            if (last) {
+                                stopped.complete(null);
+                            } else if (stopping || pause.isZero()) {
+                                step();
+                            } else {
+                                timer = environment.scheduler().schedule(pause, () -> thread.execute(this::wake));
+                            }
+                        },
+                        thread);
+    }
+
+    /** Takes the next step, and returns the pause after it. */
+    private CompletionStage<Duration> act(boolean last) {
+        RelaySession current = session;
+        boolean mayRelay = !last
+                && FeatureLevels.finalizedIn(environment.image().get()).isEnabled(Feature.OUTBOX)
+                && !environment.isolated().getAsBoolean();
+        if (mayRelay) {
+            return current == null ? claim() : round(current);
+        }
+        endSession();
+        return current == null
+                ? CompletableFuture.completedFuture(CLAIM_INTERVAL)
+                : current.finish().thenApply(released -> CLAIM_INTERVAL);
+    }
+
+    private CompletionStage<Duration> claim() {
+        // The token must not overflow when writes increment it.
+        long token = environment.random().nextLong() >>> 2;
+        return source.claim(environment.image().get().clusterId(), environment.nodeId(), token, SourceLease.DURATION)
+                .thenComposeAsync(
+                        claimed -> {
+                            if (!claimed) {
+                                succeeded();
+                                return CompletableFuture.completedFuture(CLAIM_INTERVAL);
+                            }
+                            if (!failing) {
+                                LOG.log(System.Logger.Level.INFO, "This node relays outbox {0}", name);
+                            }
+                            RelaySession started =
+                                    new RelaySession(name, source, token, environment, thread, relayedRows);
+                            session = started;
+                            backlogDueNanos = environment.clock().monotonicNanos();
+                            return started.start().thenApply(loaded -> Duration.ZERO);
+                        },
+                        thread);
+    }
+
+    private CompletionStage<Duration> round(RelaySession current) {
+        long began = environment.clock().monotonicNanos();
+        if (began - backlogDueNanos >= 0) {
+            backlogDueNanos = began + BACKLOG_INTERVAL.toNanos();
+            return source.backlog()
+                    .thenComposeAsync(
+                            read -> {
+                                backlog = read;
+                                return round(current);
+                            },
+                            thread);
+        }
+        return current.round()
+                .thenApplyAsync(
+                        activity -> {
+                            succeeded();
+                            long now = environment.clock().monotonicNanos();
+                            activeNanos = activity == RelaySession.Activity.NONE ? activeNanos : now;
+                            long interval = Math.max(
+                                    POLL_INTERVAL_MIN.toNanos(),
+                                    Math.min(POLL_INTERVAL_MAX.toNanos(), (now - activeNanos) / IDLE_DIVISOR));
+                            return Duration.ofNanos(
+                                    activity == RelaySession.Activity.BACKLOG
+                                            ? 0
+                                            : Math.max(0, began + interval - now));
+                        },
+                        thread);
+    }
+
+    private void succeeded() {
+        failing = false;
+        outage.succeeded();
+    }
+
+    private CompletionStage<Duration> recover(Throwable failure) {
+        failing = true;
+        outage.failed(failure);
+        RelaySession failed = session;
+        endSession();
+        // If the release fails too, the lease expires.
+        return failed == null
+                ? CompletableFuture.completedFuture(FAILURE_PAUSE)
+                : StoreCalls.call(failed::abandon).handle((released, second) -> FAILURE_PAUSE);
+    }
+
+    private void endSession() {
+        session = null;
+        backlog = OutboxSource.Backlog.NONE;
+    }
+
+    /** Writes the relay's metrics to {@code sink}. */
+    public void read(MetricSink sink) {
+        OutboxSource.Backlog known = backlog;
+        sink.value(BrokerMetrics.OUTBOX_ACTIVE, session == null ? 0 : 1, name);
+        sink.value(BrokerMetrics.OUTBOX_FAILING, failing ? 1 : 0, name);
+        sink.value(BrokerMetrics.OUTBOX_RECORDS, relayedRows.sum(), name);
+        sink.value(BrokerMetrics.OUTBOX_BACKLOG, known.rows(), name);
+        sink.value(BrokerMetrics.OUTBOX_AGE, known.age().toMillis() / 1000.0, name);
+        sink.value(BrokerMetrics.OUTBOX_PARKED, known.parkedRows(), name);
+    }
+}

@@ -1,0 +1,37 @@
+package io.rowlock.broker.outbox;
+
+import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.broker.security.acl.Authorizer;
+import io.rowlock.broker.security.quota.QuotaManager;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.RandomSource;
+import io.rowlock.ports.Scheduler;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The broker's services that all relays of a node use. All are thread-safe.
+ *
+ * @param refresh completes when the image has every change that was committed before the call
+ * @param settings resolves a topic's settings
+ * @param isolated whether other nodes may have fenced this one
+ */
+public record RelayEnvironment(
+        int nodeId,
+        Supplier<MetadataImage> image,
+        Supplier<CompletionStage<Void>> refresh,
+        Function<TopicInfo, PartitionSettings> settings,
+        Authorizer authorizer,
+        QuotaManager quotas,
+        AutoTopicCreation autoCreation,
+        PeerRequests peers,
+        BooleanSupplier isolated,
+        Clock clock,
+        Scheduler scheduler,
+        RandomSource random) {}

@@ -1,0 +1,269 @@
+package io.rowlock.broker.outbox;
+
+import io.rowlock.broker.api.topics.TopicNames;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.outbox.source.OutboxChanges;
+import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.security.RestoreLock;
+import io.rowlock.broker.security.quota.RequestMeter;
+import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.record.RecordBatch;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+
+/**
+ * Relays a source under one claim, in rounds: settle the last batches, read rows, store new batches, and send them. After any
+ * failure the session is dropped, and a new one starts from what the source has stored. Confined to the relay's thread.
+ */
+final class RelaySession {
+    private static final System.Logger LOG = System.getLogger(RelaySession.class.getName());
+
+    private static final int READ_ROWS_MAX = 5_000;
+
+    /** A full read normally fits into one batch of the default {@code max.message.bytes}. */
+    private static final int READ_BYTES_MAX = 768 * 1024;
+
+    private static final int READ_LANES_MAX = 16;
+
+    /** Bounds the memory of batches that blocked partitions have not confirmed. */
+    private static final long PENDING_BYTES_MAX = 64L << 20;
+
+    /** Another node may have a working connection to a leader that this one cannot reach. */
+    private static final Duration UNREACHABLE_MAX = Duration.ofSeconds(20);
+
+    /** Producer ids are random, and far above those of clients. A restored metadata store could allocate an id again. */
+    private static final long FIRST_PRODUCER_ID = 1L << 62;
+
+    /** The result of a round. */
+    enum Activity {
+        NONE,
+        SOME,
+        /** More rows are waiting. */
+        BACKLOG
+    }
+
+    private final String name;
+    private final OutboxSource source;
+    private final SourceLease lease;
+    private final RelayEnvironment environment;
+    private final Executor thread;
+    private final LongAdder relayedRows;
+    private final Lanes lanes;
+    private final LeaderClient leaders;
+    private final Rejections rejections;
+
+    /** Each round takes the next epoch, and a new producer id once the epochs are used up. */
+    private long producerId = RecordBatch.NO_PRODUCER_ID;
+
+    private short producerEpoch = Short.MAX_VALUE;
+
+    RelaySession(
+            String name,
+            OutboxSource source,
+            long token,
+            RelayEnvironment environment,
+            Executor thread,
+            LongAdder relayedRows) {
+        this.name = name;
+        this.source = source;
+        this.lease = new SourceLease(source, token, environment.clock(), thread);
+        this.environment = environment;
+        this.thread = thread;
+        this.relayedRows = relayedRows;
+        this.lanes = new Lanes(environment.clock());
+        this.leaders = new LeaderClient(environment, thread);
+        this.rejections = new Rejections(environment, thread);
+    }
+
+    /** Loads the unfinished work. After the refresh, a topic that the image lacks has been deleted. */
+    CompletionStage<Void> start() {
+        return source.unfinished()
+                .thenComposeAsync(
+                        work -> {
+                            if (work.batches().isEmpty() && work.lanes().isEmpty()) {
+                                return CompletableFuture.<Void>completedFuture(null);
+                            }
+                            return environment
+                                    .refresh()
+                                    .get()
+                                    .thenRunAsync(
+                                            () -> {
+                                                work.lanes()
+                                                        .forEach(id ->
+                                                                lanes.get(id).setHasHeldRows(true));
+                                                work.batches().forEach(this::resume);
+                                            },
+                                            thread);
+                        },
+                        thread);
+    }
+
+    /** Checks a stored batch again, because the source's owner can write anything to its tables. */
+    private void resume(StoredBatch batch) {
+        MetadataImage image = environment.image().get();
+        TopicInfo topic = image.topic(batch.partition().topicId());
+        long now = environment.clock().monotonicNanos();
+        Lane lane = lanes.get(batch.partition());
+        lane.resume(batch, new byte[0], now);
+        if (topic == null || batch.rows().isEmpty()) {
+            lane.giveUp("its topic was deleted");
+            return;
+        }
+        TopicRights rights = new TopicRights(environment.authorizer());
+        if (TopicNames.isInternal(topic.name())
+                || !batch.rows().stream().allMatch(row -> rights.mayWrite(row.principal(), topic.name()))) {
+            if (RestoreLock.isLocked(image)) {
+                throw new IllegalStateException("the restored ACLs are not confirmed yet");
+            }
+            lane.giveUp("its batch may no longer be written to topic " + topic.name());
+            return;
+        }
+        BatchEncoder.Encoded encoded = new BatchEncoder(
+                        environment.settings().apply(topic),
+                        batch.producerId(),
+                        batch.producerEpoch(),
+                        environment.clock().wallMillis())
+                .encode(batch.rows());
+        lane.resume(batch, encoded.bytes(), now);
+        if (encoded.invalid() != null) {
+            lane.giveUp("its batch is no longer valid: " + encoded.invalid().message());
+        }
+    }
+
+    CompletionStage<Activity> round() {
+        if (lanes.isAnyUnreachableFor(UNREACHABLE_MAX)) {
+            throw new IllegalStateException(
+                    "a partition's leader has been unreachable for " + UNREACHABLE_MAX.toSeconds() + " s");
+        }
+        Rejections.Checked checked = rejections.checked();
+        MetadataImage image = environment.image().get();
+        OutboxChanges settled = new OutboxChanges();
+        int confirmed = lanes.settle(settled, image);
+        return write(settled).thenCompose(written -> {
+            relayedRows.add(confirmed);
+            leaders.sendInBackground(lanes.toRetry());
+            if (lanes.pendingBytes() > PENDING_BYTES_MAX) {
+                return CompletableFuture.completedFuture(Activity.SOME);
+            }
+            List<PartitionId> readLanes = lanes.takeReadable(READ_LANES_MAX);
+            RoundPlan plan = new RoundPlan(environment, lanes, checked, image);
+            return source.read(readLanes, READ_ROWS_MAX, READ_BYTES_MAX)
+                    .thenComposeAsync(rows -> relay(plan, readLanes, rows, !settled.isEmpty()), thread);
+        });
+    }
+
+    private CompletionStage<Activity> relay(
+            RoundPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, boolean settledAny) {
+        Map<Optional<PartitionId>, List<OutboxRow>> parts =
+                rows.stream().collect(Collectors.groupingBy(row -> Optional.ofNullable(row.lane())));
+        Set<Lane> targets = plan.route(
+                rows,
+                readLanes.stream()
+                        .filter(id -> !isFull(parts.getOrDefault(Optional.of(id), List.of())))
+                        .toList());
+        boolean more = parts.values().stream().anyMatch(RelaySession::isFull) || readLanes.size() == READ_LANES_MAX;
+        long now = environment.clock().monotonicNanos();
+        CompletionStage<Void> sent = targets.isEmpty()
+                ? write(plan.changes)
+                : leaders.sendAndWait(targets.stream()
+                                .filter(lane -> !lane.isBlocked() && lane.needsRequest(now))
+                                .toList())
+                        .thenComposeAsync(positioned -> storeAndSend(plan), thread);
+        return sent.thenApplyAsync(
+                done -> {
+                    rejections.forget(plan.changes);
+                    boolean checking = rejections.check(plan.undecided, plan.topicsToCreate);
+                    if (plan.changes.isEmpty()) {
+                        return settledAny || checking ? Activity.SOME : Activity.NONE;
+                    }
+                    return more ? Activity.BACKLOG : Activity.SOME;
+                },
+                thread);
+    }
+
+    private static boolean isFull(List<OutboxRow> part) {
+        return part.size() >= READ_ROWS_MAX
+                || part.stream().mapToLong(OutboxRow::size).sum() >= READ_BYTES_MAX;
+    }
+
+    private void nextEpoch() {
+        // Kafka's clients never use the highest epoch.
+        if (producerEpoch < Short.MAX_VALUE - 1) {
+            producerEpoch++;
+        } else {
+            producerId = FIRST_PRODUCER_ID + (environment.random().nextLong() >>> 3);
+            producerEpoch = 0;
+        }
+    }
+
+    private CompletionStage<Void> storeAndSend(RoundPlan plan) {
+        nextEpoch();
+        List<RoundPlan.NewBatch> batches = plan.formBatches(producerId, producerEpoch);
+        return write(plan.changes).thenCompose(stored -> {
+            long now = environment.clock().monotonicNanos();
+            for (RoundPlan.NewBatch each : batches) {
+                each.lane().begin(each.batch(), each.bytes(), now);
+                each.lane().throttle(charge(each.batch().rows()), now);
+            }
+            List<Lane> ready = batches.stream().map(RoundPlan.NewBatch::lane).toList();
+            leaders.sendInBackground(ready.stream().filter(Lane::isSlow).toList());
+            return leaders.sendAndWait(
+                    ready.stream().filter(lane -> !lane.isSlow()).toList());
+        });
+    }
+
+    /** Charges rows to their principals' {@code producer_byte_rate}, and returns the longest throttle time. */
+    private Duration charge(List<OutboxRow> rows) {
+        Map<Principal, Integer> bytes = new LinkedHashMap<>();
+        rows.forEach(row -> bytes.merge(row.principal(), row.size(), Integer::sum));
+        Duration longest = Duration.ZERO;
+        for (Map.Entry<Principal, Integer> each : bytes.entrySet()) {
+            RequestMeter meter = environment.quotas().meter(each.getKey(), "rowlock-outbox-" + name);
+            if (meter != null) {
+                meter.onRequest(new ProduceRequest(), each.getValue());
+                longest = Collections.max(List.of(longest, meter.throttleTime()));
+            }
+        }
+        return longest;
+    }
+
+    private CompletionStage<Void> write(OutboxChanges changes) {
+        return lease.write(changes).thenRun(() -> {
+            if (!changes.parked().isEmpty()) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Parked {0} rows of outbox {1}, which rowlock.v_outbox_parked lists. The first reason: {2}",
+                        changes.parked().size(),
+                        name,
+                        changes.parked().get(0).message());
+            }
+        });
+    }
+
+    /** Ends the session between two rounds: settles its batches and releases the lease. */
+    CompletionStage<Boolean> finish() {
+        OutboxChanges settled = new OutboxChanges();
+        relayedRows.add(lanes.settle(settled, environment.image().get()));
+        return lease.release(settled);
+    }
+
+    /** Releases the lease after a failure, when the session's memory may differ from the source. */
+    CompletionStage<Boolean> abandon() {
+        return lease.release(new OutboxChanges());
+    }
+}

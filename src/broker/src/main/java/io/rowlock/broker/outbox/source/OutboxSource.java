@@ -1,0 +1,57 @@
+package io.rowlock.broker.outbox.source;
+
+import io.rowlock.broker.cluster.image.PartitionId;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A database with an outbox. The relay makes one call at a time, on a thread that serves only this source, so calls may block.
+ * Each call is atomic. A failed call may still take effect, even later.
+ *
+ * <p>Rows are in the main queue until the relay holds them in the lane of a partition.
+ */
+public interface OutboxSource {
+    /** The name of the source in the cluster's own database. */
+    String CLUSTER = "cluster";
+
+    /**
+     * The work that earlier relays left.
+     *
+     * @param lanes the lanes that have rows
+     */
+    record Unfinished(List<StoredBatch> batches, List<PartitionId> lanes) {}
+
+    /**
+     * The state of the outbox, for metrics.
+     *
+     * @param rows the rows that are neither confirmed nor parked. The source may stop counting at a limit
+     * @param age the age of the oldest of them
+     */
+    record Backlog(long rows, Duration age, long parkedRows) {
+        public static final Backlog NONE = new Backlog(0, Duration.ZERO, 0);
+    }
+
+    /** Takes the lease and sets the token, unless another node's lease is still valid. Returns whether it did. */
+    CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease);
+
+    CompletionStage<Unfinished> unfinished();
+
+    /**
+     * Returns the first rows of each lane and then of the main queue, each in id order. Each of these parts ends with the row that
+     * reaches one of the limits.
+     */
+    CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax);
+
+    /**
+     * Applies the changes, renews the lease and increments the token. New batches are durable when it completes.
+     *
+     * @return false, with nothing changed, if the token differs or the database may have lost data since the claim
+     */
+    CompletionStage<Boolean> write(long token, Duration lease, OutboxChanges changes);
+
+    CompletionStage<Backlog> backlog();
+
+    /** Fails the current call and all later ones. Any thread. */
+    void close();
+}

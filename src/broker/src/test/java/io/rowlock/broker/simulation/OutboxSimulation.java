@@ -1,0 +1,56 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.broker.partition.storage.Durability;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.function.LongFunction;
+
+/** Simulates a cluster that relays outboxes under all faults. Returns the failure of a seed, or null. Also runs inside a mutant. */
+public final class OutboxSimulation implements LongFunction<@Nullable String> {
+    @Override
+    public @Nullable String apply(long seed) {
+        try {
+            run(seed);
+            return null;
+        } catch (RuntimeException | AssertionError e) {
+            return e.toString();
+        }
+    }
+
+    static EventCounts run(long seed) {
+        SimWorld world = new SimWorld(
+                seed,
+                List.of(Durability.values()).get(Math.floorMod(seed, 3)),
+                Map.of("replica.lag.time.max.ms", "4000", "producer.id.expiration.ms", "1"));
+        SimCluster cluster = new SimCluster(world, 3);
+        OutboxWorkload workload = new OutboxWorkload(cluster);
+        Faults faults = new Faults(cluster, Faults.KINDS);
+        cluster.createTopic(1 + world.random.nextInt(2));
+        cluster.nodes.forEach(SimNode::start);
+        faults.begin();
+        advance(cluster, workload, 20);
+        faults.end();
+        workload.finish();
+        for (int seconds = 0; !workload.hasConverged(cluster.topicInfo()); seconds++) {
+            if (seconds > 90) {
+                System.out.println("DEBUGSTATE " + cluster + world.events);
+                throw new AssertionError("the outboxes are not empty 90 s after the last fault: " + world.outboxes + cluster);
+            }
+            cluster.nodes.forEach(SimNode::start);
+            cluster.electUncleanly();
+            advance(cluster, workload, 1);
+        }
+        workload.checkFinalState(cluster.topicInfo());
+        return world.events;
+    }
+
+    private static void advance(SimCluster cluster, OutboxWorkload workload, int seconds) {
+        for (int step = 0; step < 50 * seconds; step++) {
+            cluster.world.scheduler.advance(Duration.ofMillis(20));
+            cluster.world.requireNoFailure();
+            workload.check(cluster.topicInfo());
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.protocol.ApiKey;
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import java.util.Collection;
+import io.rowlock.protocol.message.DeleteRecordsRequest;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.security.Principal;
+import java.util.Set;
+import io.rowlock.testkit.SimRandom;
+import java.nio.charset.StandardCharsets;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.TreeMap;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Runs transactions in two databases that write to the same partitions, and checks invariant 11 and the order of their records. It
+ * also fails the databases over, expires producers and deletes records.
+ */
+final class OutboxWorkload implements Invariant {
+    private static final int MISSING_PARTITION = 7;
+    private static final int DELETE_RECORDS_VERSION = 2;
+
+    /** A declared size with which a few rows fill a read or a batch. */
+    private static final int LARGE = 300_000;
+
+    /** One call of {@code produce}. The ticks order all calls and commits. */
+    private static final class Call {
+        final SimOutbox outbox;
+        final OutboxRow row;
+        final long tick;
+        long commitTick = Long.MAX_VALUE;
+
+        Call(SimOutbox outbox, OutboxRow row, long tick) {
+            this.outbox = outbox;
+            this.row = row;
+            this.tick = tick;
+        }
+    }
+
+    private final SimCluster cluster;
+    private final SimWorld world;
+    private final SimRandom random;
+    private final SimClient admin;
+    private final boolean deletesRecords;
+    private final Map<Long, Call> calls = new TreeMap<>();
+
+    /** For each partition, the row ids below its high watermark, by offset. */
+    private final List<TreeMap<Long, Long>> seen = new ArrayList<>();
+
+    private long tick;
+    private int open;
+    private boolean finishing;
+
+    OutboxWorkload(SimCluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world;
+        this.random = world.chanceOf("outbox");
+        this.admin = new SimClient(world, "admin", cluster.nodes.size(), cluster.topic);
+        this.deletesRecords = random.chance(400);
+        world.outboxes.addAll(List.of(new SimOutbox(world, "shop"), new SimOutbox(world, "warehouse")));
+        IntStream.range(0, cluster.topic.partitions()).forEach(partition -> seen.add(new TreeMap<>()));
+    }
+
+    /** Starts no more transactions and faults. */
+    void finish() {
+        finishing = true;
+    }
+
+    @Override
+    public void check(TopicInfo topic) {
+        for (SimNode node : cluster.nodes) {
+            for (int partition = 0; partition < seen.size(); partition++) {
+                observe(node, partition);
+            }
+        }
+        for (SimOutbox outbox : world.outboxes) {
+            if (!finishing && random.chance(300)) {
+                transact(outbox);
+            }
+            if (!finishing && random.chance(2)) {
+                outbox.failOver();
+            }
+        }
+    }
+
+    private void transact(SimOutbox outbox) {
+        List<Call> inserted = new ArrayList<>();
+        for (int count = 1 + random.nextInt(3); count > 0; count--) {
+            long id = ++tick;
+            OutboxRow row = new OutboxRow(
+                    id,
+                    null,
+                    world.clock.wallMillis(),
+                    Principal.ANONYMOUS,
+                    cluster.topic.name(),
+                    random.chance(5) ? Integer.valueOf(MISSING_PARTITION) : null,
+                    random.chance(200) ? null : new byte[] {(byte) random.nextInt(20)},
+                    Long.toString(id).getBytes(StandardCharsets.UTF_8),
+                    List.of(),
+                    random.chance(50) ? LARGE : 10);
+            inserted.add(new Call(outbox, row, id));
+        }
+        inserted.forEach(call -> calls.put(call.tick, call));
+        if (random.chance(100)) {
+            world.events.count("transactions rolled back");
+            return;
+        }
+        open++;
+        world.scheduler.schedule(Duration.ofMillis(random.nextInt(random.chance(50) ? 5_000 : 30)), () -> {
+            open--;
+            tick++;
+            inserted.forEach(call -> call.commitTick = tick);
+            outbox.commit(inserted.stream().map(call -> call.row).toList());
+        });
+    }
+
+    private void observe(SimNode node, int partition) {
+        SimBrokerProcess run = node.run();
+        Partition replica = run == null || node.isFailing() ? null : run.replica(cluster.topic.id(), partition);
+        if (replica == null || !replica.view().status().isOpen()) {
+            return;
+        }
+        PartitionView view = replica.view();
+        TreeMap<Long, Long> known = seen.get(partition);
+        read(view, known.isEmpty() ? 0 : known.lastKey() + 1, known);
+        if (!finishing && random.chance(20)) {
+            replica.owner().execute(replica, () -> replica.maintenance().expireProducers());
+        }
+        if (!finishing && deletesRecords && view.leader() == node.id && random.chance(20)) {
+            DeleteRecordsRequest.DeleteRecordsPartition upTo =
+                    new DeleteRecordsRequest.DeleteRecordsPartition().setPartitionIndex(partition).setOffset(view.highWatermark());
+            DeleteRecordsRequest request = new DeleteRecordsRequest()
+                    .setTimeoutMs(1_000)
+                    .setTopics(List.of(new DeleteRecordsRequest.DeleteRecordsTopic()
+                            .setName(cluster.topic.name())
+                            .setPartitions(List.of(upTo))));
+            admin.ask(node.id, ApiKey.DELETE_RECORDS, DELETE_RECORDS_VERSION, request, any -> world.events.count("DeleteRecords requests"));
+        }
+    }
+
+    private static void read(PartitionView view, long from, TreeMap<Long, Long> into) {
+        for (long next = Math.max(from, view.openLog().startOffset()); next < view.highWatermark(); next = into.lastKey() + 1) {
+            ByteBuf bytes = ReplicaInvariants.read(view.openLog(), next, view.highWatermark());
+            if (!bytes.isReadable()) {
+                return;
+            }
+            Records.forEach(bytes, (offset, value) -> into.put(offset, Long.valueOf(value)));
+        }
+    }
+
+    @Override
+    public boolean hasConverged(TopicInfo topic) {
+        return open == 0
+                && world.outboxes.stream().allMatch(SimOutbox::isEmpty)
+                && topic.partitions().stream().allMatch(info -> {
+                    PartitionView view = cluster.view(info.leader(), info.index());
+                    return view != null && view.checkLeader(-1) == ErrorCode.NONE && view.highWatermark() == view.endOffset();
+                });
+    }
+
+    @Override
+    public void checkFinalState(TopicInfo topic) {
+        Set<Long> delivered = new HashSet<>();
+        for (PartitionInfo info : topic.partitions()) {
+            TreeMap<Long, Long> log = seen.get(info.index());
+            if (cluster.wasGivenUp(info.index())) {
+                // An unclean election may have dropped what was seen, so only the final log counts.
+                log.clear();
+                read(Objects.requireNonNull(cluster.view(info.leader(), info.index())), 0, log);
+            }
+            checkLog(info.index(), log.values(), delivered);
+        }
+        world.events.count("rows delivered", delivered.size());
+        calls.values().stream().filter(call -> call.commitTick != Long.MAX_VALUE).forEach(call -> checkFate(call, delivered.contains(call.tick)));
+    }
+
+    private void checkLog(int partition, Collection<Long> ids, Set<Long> delivered) {
+        Map<String, Long> latestCall = new HashMap<>();
+        Map<Long, Long> latestOfTransaction = new HashMap<>();
+        for (long id : ids) {
+            Call call = Objects.requireNonNull(calls.get(id));
+            byte[] key = call.row.key();
+            require(call.commitTick != Long.MAX_VALUE, call, "was rolled back, but is in the log");
+            require(delivered.add(id), call, "is in the log twice");
+            require(key == null || Utils.toPositive(Utils.murmur2(key)) % seen.size() == partition, call, "is in the wrong partition");
+            require(latestCall.merge(call.outbox.name, id, Math::max) < call.commitTick, call, "follows a row of a later transaction");
+            require(latestOfTransaction.merge(call.commitTick, id, Math::max) == id, call, "follows a later row of its transaction");
+        }
+    }
+
+    private void checkFate(Call call, boolean delivered) {
+        ParkReason reason = call.outbox.parkReason(call.tick);
+        Integer partition = call.outbox.sentTo.get(call.tick);
+        boolean mayBeLost = partition != null && cluster.wasGivenUp(partition);
+        if (call.row.partition() != null) {
+            require(reason == ParkReason.UNKNOWN_PARTITION && !delivered, call, "has no partition, but its fate is " + reason);
+        } else if (reason == null) {
+            require(delivered || mayBeLost, call, "is lost");
+        } else {
+            world.events.count("rows parked with an unknown outcome");
+            require(reason == ParkReason.OUTCOME_UNKNOWN && (deletesRecords || mayBeLost), call, "was parked as " + reason);
+        }
+    }
+
+    private static void require(boolean condition, Call call, String problem) {
+        if (!condition) {
+            throw new ClientHistory.Violation(11, "row " + call.tick + " of " + call.outbox.name + " " + problem);
+        }
+    }
+}

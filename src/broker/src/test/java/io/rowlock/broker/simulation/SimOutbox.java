@@ -1,0 +1,193 @@
+package io.rowlock.broker.simulation;
+
+import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.broker.outbox.source.OutboxChanges;
+import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.outbox.source.StoredBatch;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.TreeMap;
+
+/** An application's database with an outbox. It behaves as {@code outbox-1.sql} does, and has a synchronous standby. */
+final class SimOutbox {
+    private record Lease(int nodeId, long token, long untilMillis, int server) {}
+
+    /** The tables at one time. */
+    private record Tables(
+            TreeMap<Long, OutboxRow> rows,
+            Map<PartitionId, StoredBatch> batches,
+            Map<Long, ParkReason> parked,
+            @Nullable Lease lease) {}
+
+    final String name;
+
+    private final SimWorld world;
+    private TreeMap<Long, OutboxRow> rows = new TreeMap<>();
+    private Map<PartitionId, StoredBatch> batches = new LinkedHashMap<>();
+    private Map<Long, ParkReason> parked = new TreeMap<>();
+    private @Nullable Lease lease;
+
+    /** The tables before the first asynchronous commit that the standby lacks. */
+    private @Nullable Tables replicated;
+
+    private int server;
+
+    /** The partition of each row that has been in a batch. */
+    final Map<Long, Integer> sentTo = new HashMap<>();
+
+    SimOutbox(SimWorld world, String name) {
+        this.world = world;
+        this.name = name;
+    }
+
+    void commit(List<OutboxRow> inserted) {
+        inserted.forEach(row -> rows.put(row.id(), row));
+        replicated = null;
+    }
+
+    /** Promotes the standby, which lacks the last asynchronous commits. */
+    void failOver() {
+        server++;
+        if (replicated != null) {
+            world.events.count("failovers that lost relay writes");
+            rows = replicated.rows();
+            batches = replicated.batches();
+            parked = replicated.parked();
+            lease = replicated.lease();
+            replicated = null;
+        }
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty() && batches.isEmpty();
+    }
+
+    @Nullable
+    ParkReason parkReason(long id) {
+        return parked.get(id);
+    }
+
+    /** A process's view of this database. */
+    OutboxSource over(SimStoreConnection connection) {
+        return new OutboxSource() {
+            private <T> CompletionStage<T> call(Supplier<T> statement) {
+                return connection.call(() -> CompletableFuture.completedFuture(statement.get()));
+            }
+
+            @Override
+            public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration duration) {
+                return call(() -> takeLease(nodeId, token, duration));
+            }
+
+            @Override
+            public CompletionStage<Unfinished> unfinished() {
+                return call(() -> new Unfinished(
+                        List.copyOf(batches.values()),
+                        rows.values().stream().flatMap(row -> Stream.ofNullable(row.lane())).distinct().toList()));
+            }
+
+            @Override
+            public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
+                return call(() -> {
+                    List<OutboxRow> found = new ArrayList<>();
+                    lanes.forEach(lane -> readLane(lane, rowsMax, bytesMax, found));
+                    readLane(null, rowsMax, bytesMax, found);
+                    return found;
+                });
+            }
+
+            @Override
+            public CompletionStage<Boolean> write(long token, Duration duration, OutboxChanges changes) {
+                return call(() -> apply(token, duration, changes));
+            }
+
+            @Override
+            public CompletionStage<Backlog> backlog() {
+                return call(() -> new Backlog(rows.size(), Duration.ZERO, parked.size()));
+            }
+
+            @Override
+            public void close() {
+                // The connection ends with its process.
+            }
+        };
+    }
+
+    private boolean takeLease(int nodeId, long token, Duration duration) {
+        if (lease != null && lease.nodeId() != nodeId) {
+            if (lease.untilMillis() > world.nowMillis()) {
+                return false;
+            }
+            world.events.count("outbox takeovers");
+        }
+        world.events.count("stored batches resumed", batches.size());
+        lease = new Lease(nodeId, token, world.nowMillis() + duration.toMillis(), server);
+        replicated = null;
+        return true;
+    }
+
+    private void readLane(@Nullable PartitionId lane, int rowsMax, int bytesMax, List<OutboxRow> found) {
+        int count = 0;
+        long bytes = 0;
+        for (OutboxRow row : rows.values()) {
+            if (Objects.equals(row.lane(), lane) && count < rowsMax && bytes < bytesMax) {
+                found.add(row);
+                count++;
+                bytes += row.size();
+            }
+        }
+    }
+
+    private boolean apply(long token, Duration duration, OutboxChanges changes) {
+        Lease held = lease;
+        if (held == null || held.token() != token || held.server() != server) {
+            world.events.count("relay writes fenced");
+            return false;
+        }
+        if (!changes.batches().isEmpty()) {
+            replicated = null;
+        } else if (replicated == null) {
+            replicated = new Tables(new TreeMap<>(rows), new LinkedHashMap<>(batches), new TreeMap<>(parked), held);
+        }
+        lease = new Lease(held.nodeId(), token + 1, world.nowMillis() + duration.toMillis(), server);
+        for (OutboxChanges.Parked each : changes.parked()) {
+            rows.remove(each.rowId());
+            parked.put(each.rowId(), each.reason());
+        }
+        changes.finished().forEach(id -> Objects.requireNonNull(batches.remove(id)).rows().forEach(row -> rows.remove(row.id())));
+        changes.cancelled().forEach(batches::remove);
+        world.events.count("batches cancelled", changes.cancelled().size());
+        rows.replaceAll((id, row) -> changes.released().contains(row.lane()) ? moved(row, null) : row);
+        changes.held().forEach(each -> rows.computeIfPresent(each.rowId(), (id, row) -> row.lane() == null ? moved(row, each.lane()) : row));
+        world.events.count("rows held", changes.held().size());
+        for (StoredBatch batch : changes.batches()) {
+            if (batches.put(batch.partition(), batch) != null) {
+                throw new ClientHistory.Violation(11, "a second batch was stored for " + batch.partition());
+            }
+            batch.rows().forEach(row -> sentTo.put(row.id(), batch.partition().index()));
+        }
+        return true;
+    }
+
+    private static OutboxRow moved(OutboxRow row, @Nullable PartitionId lane) {
+        return new OutboxRow(
+                row.id(), lane, row.timestamp(), row.principal(), row.topic(), row.partition(), row.key(), row.value(), row.headers(), row.size());
+    }
+
+    @Override
+    public String toString() {
+        return name + ": " + rows.size() + " rows, batches for " + batches.keySet() + ", " + lease;
+    }
+}

@@ -1,0 +1,68 @@
+package io.rowlock.systemtest;
+
+import java.util.ArrayList;
+import java.sql.Connection;
+import io.rowlock.sql.InstallScript;
+import java.util.List;
+import io.rowlock.systemtest.process.PostgresAccess;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import io.rowlock.testkit.wait.Wait;
+
+/**
+ * A database with Rowlock's functions.
+ *
+ * @param owner the role that owns the functions
+ * @param application a role with only the documented grant
+ */
+record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
+    /** Creates an application's database, and installs the functions as a role without special rights. */
+    static OutboxDatabase create(PostgresAccess admin, String name) {
+        run(admin, "CREATE ROLE " + name + " LOGIN PASSWORD '" + name + "-secret'", "CREATE DATABASE " + name + " OWNER " + name);
+        PostgresAccess owner = new PostgresAccess(admin.url().replaceFirst("[^/]*$", name), name, name + "-secret");
+        try (Connection connection = owner.connect()) {
+            InstallScript.install(connection);
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+        return withApplication(admin, owner, name + "_app");
+    }
+
+    static OutboxDatabase withApplication(PostgresAccess admin, PostgresAccess owner, String role) {
+        run(admin, "CREATE ROLE " + role + " LOGIN PASSWORD 'app'");
+        run(owner, "SELECT rowlock.grant_access('" + role + "')");
+        return new OutboxDatabase(owner, new PostgresAccess(owner.url(), role, "app"));
+    }
+
+    /** Runs each statement in its own transaction. A failure has the {@link SQLException} as its cause. */
+    static void run(PostgresAccess role, String... statements) {
+        try (Connection connection = role.connect(); Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException(e.getSQLState() + " " + e.getMessage(), e);
+        }
+    }
+
+    /** Runs statements as the application. */
+    void run(String... statements) {
+        run(application, statements);
+    }
+
+    /** Returns the first column, as the owner. */
+    List<String> query(String sql) throws SQLException {
+        try (Connection connection = owner.connect(); Statement statement = connection.createStatement(); ResultSet rows = statement.executeQuery(sql)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+
+    void awaitEmpty() {
+        Wait.until("the outbox is empty", () -> query("SELECT topic FROM rowlock.v_outbox_backlog").isEmpty());
+    }
+}

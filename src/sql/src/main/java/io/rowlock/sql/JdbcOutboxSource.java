@@ -1,0 +1,236 @@
+package io.rowlock.sql;
+
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.outbox.source.LogPosition;
+import io.rowlock.broker.outbox.source.OutboxChanges;
+import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.broker.security.Principal;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** An outbox in PostgreSQL. Each call blocks, and uses the functions of {@code outbox-1.sql} in auto-commit mode. */
+public final class JdbcOutboxSource implements OutboxSource {
+    /** Counting delays the relay, so the metrics stop here. The views are exact. */
+    private static final int COUNT_MAX = 100_000;
+
+    private static final Set<String> NOT_INSTALLED = Set.of("3F000", "42883", "42P01");
+
+    private static final String ROW_COLUMNS =
+            "o.id, o.lane, floor(extract(epoch FROM o.created_at) * 1000)::bigint, o.role_name, o.topic,"
+                    + " o.partition, o.key, o.value, o.header_keys, o.header_values, o.size";
+
+    private static final String BATCH_ROWS = "SELECT " + ROW_COLUMNS + """
+             FROM rowlock.outbox_batch AS b, unnest(b.row_ids) WITH ORDINALITY AS r (id, n),
+                LATERAL (SELECT * FROM rowlock.outbox WHERE lane IN ('', b.lane) AND id = r.id LIMIT 1) AS o
+            WHERE b.lane = ? ORDER BY r.n""";
+
+    private static final String BACKLOG = """
+            SELECT (SELECT count(*) FROM (SELECT FROM rowlock.outbox LIMIT ?) AS o),
+                (SELECT extract(epoch FROM clock_timestamp() - min(created_at)) * 1000 FROM rowlock.outbox_lanes())::bigint,
+                (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p)""";
+
+    private final Connections connections;
+    private final @Nullable Principal principal;
+
+    private JdbcOutboxSource(Connections connections, @Nullable Principal principal) {
+        this.connections = connections;
+        this.principal = principal;
+    }
+
+    /** The outbox of the cluster's database. Each call borrows a connection, which must be in auto-commit mode. */
+    public static JdbcOutboxSource pooled(DataSource pool) {
+        return new JdbcOutboxSource(Connections.borrowed(pool), null);
+    }
+
+    /** The outbox of an application's database, over one connection that is opened when it is needed. */
+    public static JdbcOutboxSource of(SourceSettings settings) {
+        return new JdbcOutboxSource(Connections.dedicated(settings), settings.principal());
+    }
+
+    @Override
+    public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease) {
+        return call(connection -> query(
+                        connection,
+                        "SELECT rowlock.outbox_claim(?, ?, ?, ?)",
+                        row -> row.getBoolean(1),
+                        clusterId,
+                        nodeId,
+                        token,
+                        lease.toMillis())
+                .get(0));
+    }
+
+    @Override
+    public CompletionStage<Unfinished> unfinished() {
+        return call(connection -> new Unfinished(
+                query(
+                        connection,
+                        "SELECT lane, producer_id, producer_epoch, leader_epoch, high_watermark FROM rowlock.outbox_batch ORDER BY lane",
+                        row -> new StoredBatch(
+                                partitionOf(row.getString(1)),
+                                row.getLong(2),
+                                row.getShort(3),
+                                new LogPosition(row.getInt(4), row.getLong(5)),
+                                query(connection, BATCH_ROWS, this::toRow, row.getString(1)))),
+                query(
+                        connection,
+                        "SELECT lane FROM rowlock.outbox_lanes() WHERE lane <> ''",
+                        row -> partitionOf(row.getString(1)))));
+    }
+
+    @Override
+    public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
+        String[] names = Stream.concat(lanes.stream().map(JdbcOutboxSource::laneOf), Stream.of(""))
+                .toArray(String[]::new);
+        return call(connection -> query(
+                connection,
+                "SELECT " + ROW_COLUMNS + " FROM rowlock.outbox_read(?, ?, ?) AS o",
+                this::toRow,
+                names,
+                rowsMax,
+                bytesMax));
+    }
+
+    @Override
+    public CompletionStage<Boolean> write(long token, Duration lease, OutboxChanges changes) {
+        List<StoredBatch> batches = changes.batches();
+        return call(connection -> query(
+                        connection,
+                        "SELECT rowlock.outbox_write(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        row -> row.getBoolean(1),
+                        token,
+                        lease.toMillis(),
+                        changes.parked().stream()
+                                .mapToLong(OutboxChanges.Parked::rowId)
+                                .toArray(),
+                        texts(changes.parked(), parked -> laneOf(parked.lane())),
+                        texts(changes.parked(), parked -> parked.reason().name()),
+                        texts(changes.parked(), OutboxChanges.Parked::message),
+                        texts(changes.finished(), JdbcOutboxSource::laneOf),
+                        texts(changes.cancelled(), JdbcOutboxSource::laneOf),
+                        texts(changes.released(), JdbcOutboxSource::laneOf),
+                        changes.held().stream()
+                                .mapToLong(OutboxChanges.Held::rowId)
+                                .toArray(),
+                        texts(changes.held(), held -> laneOf(held.lane())),
+                        texts(batches, batch -> laneOf(batch.partition())),
+                        batches.stream().mapToLong(StoredBatch::producerId).toArray(),
+                        batches.stream().mapToInt(StoredBatch::producerEpoch).toArray(),
+                        batches.stream()
+                                .mapToInt(batch -> batch.position().leaderEpoch())
+                                .toArray(),
+                        batches.stream()
+                                .mapToLong(batch -> batch.position().highWatermark())
+                                .toArray(),
+                        texts(
+                                batches,
+                                batch -> batch.rows().stream()
+                                        .map(row -> Long.toString(row.id()))
+                                        .collect(Collectors.joining(",", "{", "}"))))
+                .get(0));
+    }
+
+    @Override
+    public CompletionStage<Backlog> backlog() {
+        return call(connection -> query(
+                        connection,
+                        BACKLOG,
+                        row -> new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3)),
+                        COUNT_MAX,
+                        COUNT_MAX)
+                .get(0));
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+
+    private <T> CompletionStage<T> call(SqlFunction<Connection, T> work) {
+        try {
+            return CompletableFuture.completedFuture(connections.use(work));
+        } catch (SQLException e) {
+            String advice = NOT_INSTALLED.contains(String.valueOf(e.getSQLState()))
+                    ? ". Install Rowlock's functions in this database with the command install-sql"
+                    : "";
+            // The details of a server error can quote records.
+            String firstLine =
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            return CompletableFuture.failedFuture(new SQLException(firstLine + advice, e.getSQLState()));
+        }
+    }
+
+    private static <T> List<T> query(
+            Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            List<T> results = new ArrayList<>();
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    results.add(mapper.apply(rows));
+                }
+            }
+            return results;
+        }
+    }
+
+    private OutboxRow toRow(ResultSet row) throws SQLException {
+        String lane = row.getString(2);
+        return new OutboxRow(
+                row.getLong(1),
+                lane.isEmpty() ? null : partitionOf(lane),
+                row.getLong(3),
+                principal == null ? Principal.user(row.getString(4)) : principal,
+                row.getString(5),
+                row.getObject(6, Integer.class),
+                row.getBytes(7),
+                row.getBytes(8),
+                headers(row.getArray(9), row.getArray(10)),
+                row.getInt(11));
+    }
+
+    private static List<OutboxRow.Header> headers(@Nullable Array keys, @Nullable Array values) throws SQLException {
+        if (keys == null || values == null) {
+            return List.of();
+        }
+        String[] names = (String[]) keys.getArray();
+        byte[][] contents = (byte[][]) values.getArray();
+        return IntStream.range(0, names.length)
+                .mapToObj(i -> new OutboxRow.Header(names[i], contents[i]))
+                .toList();
+    }
+
+    private static <T> String[] texts(List<T> items, Function<T, String> text) {
+        return items.stream().map(text).toArray(String[]::new);
+    }
+
+    private static String laneOf(@Nullable PartitionId partition) {
+        return partition == null ? "" : partition.topicId() + ":" + partition.index();
+    }
+
+    private static PartitionId partitionOf(String lane) {
+        int colon = lane.indexOf(':');
+        return new PartitionId(UUID.fromString(lane.substring(0, colon)), Integer.parseInt(lane.substring(colon + 1)));
+    }
+}

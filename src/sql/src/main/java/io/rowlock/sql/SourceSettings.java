@@ -1,0 +1,68 @@
+package io.rowlock.sql;
+
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.security.Principal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
+
+/**
+ * The connection to an application's database. Messages and {@link #toString} never include the URL, which may have a password.
+ *
+ * @param name the source's name in logs and metrics
+ * @param principal the identity of all rows, or null for the role that inserted each row
+ */
+public record SourceSettings(
+        String name,
+        String url,
+        @Nullable String username,
+        @Nullable String password,
+        @Nullable Principal principal) {
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,64}");
+
+    /** The driver logs a URL that it cannot parse, so such a URL must not reach it. */
+    private static final Pattern URL = Pattern.compile("jdbc:postgresql://[\\w.:,\\[\\]%-]*/[^/?@]*(\\?.*)?");
+
+    /** @throws IllegalArgumentException if the name or the URL is invalid */
+    public SourceSettings {
+        if (!NAME.matcher(name).matches() || name.equals(OutboxSource.CLUSTER)) {
+            throw new IllegalArgumentException(
+                    "the name '" + name + "' is invalid: use up to 64 letters, digits, '-' and '_', but not '"
+                            + OutboxSource.CLUSTER + "'");
+        }
+        if (!URL.matcher(url).matches() || Driver.parseURL(url, null) == null) {
+            throw new IllegalArgumentException(
+                    "the URL is invalid: write one such as jdbc:postgresql://host:5432/shop, and give the credentials separately");
+        }
+    }
+
+    /** Opens a connection to the primary, with timeouts. Parameters in the URL override them. */
+    public Connection connect() throws SQLException {
+        Properties properties = new Properties();
+        properties.putAll(Map.of(
+                "ApplicationName", "rowlock-outbox",
+                "targetServerType", "primary",
+                "connectTimeout", "2",
+                "loginTimeout", "5",
+                "socketTimeout", "30",
+                "tcpKeepAlive", "true"));
+        if (username != null) {
+            properties.put("user", username);
+        }
+        if (password != null) {
+            properties.put("password", password);
+        }
+        // DriverManager would not find the driver from every class loader.
+        return Objects.requireNonNull(new Driver().connect(url, properties));
+    }
+
+    @Override
+    public String toString() {
+        return "outbox " + name;
+    }
+}
