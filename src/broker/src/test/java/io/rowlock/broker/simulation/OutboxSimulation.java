@@ -4,8 +4,8 @@ import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Simulates a cluster that relays outboxes under all faults. Returns the failure of a seed, or null. Also runs inside a mutant. */
 public final class OutboxSimulation implements LongFunction<@Nullable String> {
@@ -35,8 +35,8 @@ public final class OutboxSimulation implements LongFunction<@Nullable String> {
         workload.finish();
         for (int seconds = 0; !workload.hasConverged(cluster.topicInfo()); seconds++) {
             if (seconds > 90) {
-                System.out.println("DEBUGSTATE " + cluster + world.events);
-                throw new AssertionError("the outboxes are not empty 90 s after the last fault: " + world.outboxes + cluster);
+                throw new AssertionError(
+                        "the outboxes are not empty 90 s after the last fault: " + world.outboxes + cluster);
             }
             cluster.nodes.forEach(SimNode::start);
             cluster.electUncleanly();

@@ -1,29 +1,29 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.protocol.ApiKey;
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
-import java.util.Collection;
-import io.rowlock.protocol.message.DeleteRecordsRequest;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.security.Principal;
-import java.util.Set;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.testkit.SimRandom;
 import java.nio.charset.StandardCharsets;
-import io.rowlock.broker.cluster.image.TopicInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -141,19 +141,27 @@ final class OutboxWorkload implements Invariant {
             replica.owner().execute(replica, () -> replica.maintenance().expireProducers());
         }
         if (!finishing && deletesRecords && view.leader() == node.id && random.chance(20)) {
-            DeleteRecordsRequest.DeleteRecordsPartition upTo =
-                    new DeleteRecordsRequest.DeleteRecordsPartition().setPartitionIndex(partition).setOffset(view.highWatermark());
+            DeleteRecordsRequest.DeleteRecordsPartition upTo = new DeleteRecordsRequest.DeleteRecordsPartition()
+                    .setPartitionIndex(partition)
+                    .setOffset(view.highWatermark());
             DeleteRecordsRequest request = new DeleteRecordsRequest()
                     .setTimeoutMs(1_000)
                     .setTopics(List.of(new DeleteRecordsRequest.DeleteRecordsTopic()
                             .setName(cluster.topic.name())
                             .setPartitions(List.of(upTo))));
-            admin.ask(node.id, ApiKey.DELETE_RECORDS, DELETE_RECORDS_VERSION, request, any -> world.events.count("DeleteRecords requests"));
+            admin.ask(
+                    node.id,
+                    ApiKey.DELETE_RECORDS,
+                    DELETE_RECORDS_VERSION,
+                    request,
+                    any -> world.events.count("DeleteRecords requests"));
         }
     }
 
     private static void read(PartitionView view, long from, TreeMap<Long, Long> into) {
-        for (long next = Math.max(from, view.openLog().startOffset()); next < view.highWatermark(); next = into.lastKey() + 1) {
+        for (long next = Math.max(from, view.openLog().startOffset());
+                next < view.highWatermark();
+                next = into.lastKey() + 1) {
             ByteBuf bytes = ReplicaInvariants.read(view.openLog(), next, view.highWatermark());
             if (!bytes.isReadable()) {
                 return;
@@ -168,7 +176,9 @@ final class OutboxWorkload implements Invariant {
                 && world.outboxes.stream().allMatch(SimOutbox::isEmpty)
                 && topic.partitions().stream().allMatch(info -> {
                     PartitionView view = cluster.view(info.leader(), info.index());
-                    return view != null && view.checkLeader(-1) == ErrorCode.NONE && view.highWatermark() == view.endOffset();
+                    return view != null
+                            && view.checkLeader(-1) == ErrorCode.NONE
+                            && view.highWatermark() == view.endOffset();
                 });
     }
 
@@ -185,7 +195,9 @@ final class OutboxWorkload implements Invariant {
             checkLog(info.index(), log.values(), delivered);
         }
         world.events.count("rows delivered", delivered.size());
-        calls.values().stream().filter(call -> call.commitTick != Long.MAX_VALUE).forEach(call -> checkFate(call, delivered.contains(call.tick)));
+        calls.values().stream()
+                .filter(call -> call.commitTick != Long.MAX_VALUE)
+                .forEach(call -> checkFate(call, delivered.contains(call.tick)));
     }
 
     private void checkLog(int partition, Collection<Long> ids, Set<Long> delivered) {
@@ -196,9 +208,18 @@ final class OutboxWorkload implements Invariant {
             byte[] key = call.row.key();
             require(call.commitTick != Long.MAX_VALUE, call, "was rolled back, but is in the log");
             require(delivered.add(id), call, "is in the log twice");
-            require(key == null || Utils.toPositive(Utils.murmur2(key)) % seen.size() == partition, call, "is in the wrong partition");
-            require(latestCall.merge(call.outbox.name, id, Math::max) < call.commitTick, call, "follows a row of a later transaction");
-            require(latestOfTransaction.merge(call.commitTick, id, Math::max) == id, call, "follows a later row of its transaction");
+            require(
+                    key == null || Utils.toPositive(Utils.murmur2(key)) % seen.size() == partition,
+                    call,
+                    "is in the wrong partition");
+            require(
+                    latestCall.merge(call.outbox.name, id, Math::max) < call.commitTick,
+                    call,
+                    "follows a row of a later transaction");
+            require(
+                    latestOfTransaction.merge(call.commitTick, id, Math::max) == id,
+                    call,
+                    "follows a later row of its transaction");
         }
     }
 
@@ -207,12 +228,18 @@ final class OutboxWorkload implements Invariant {
         Integer partition = call.outbox.sentTo.get(call.tick);
         boolean mayBeLost = partition != null && cluster.wasGivenUp(partition);
         if (call.row.partition() != null) {
-            require(reason == ParkReason.UNKNOWN_PARTITION && !delivered, call, "has no partition, but its fate is " + reason);
+            require(
+                    reason == ParkReason.UNKNOWN_PARTITION && !delivered,
+                    call,
+                    "has no partition, but its fate is " + reason);
         } else if (reason == null) {
             require(delivered || mayBeLost, call, "is lost");
         } else {
             world.events.count("rows parked with an unknown outcome");
-            require(reason == ParkReason.OUTCOME_UNKNOWN && (deletesRecords || mayBeLost), call, "was parked as " + reason);
+            require(
+                    reason == ParkReason.OUTCOME_UNKNOWN && (deletesRecords || mayBeLost),
+                    call,
+                    "was parked as " + reason);
         }
     }
 

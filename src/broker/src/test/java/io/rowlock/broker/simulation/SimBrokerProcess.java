@@ -1,7 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import java.util.List;
-import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
 import io.rowlock.broker.api.ListenerKind;
@@ -15,6 +13,7 @@ import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
@@ -26,6 +25,7 @@ import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +76,9 @@ final class SimBrokerProcess {
                 new Broker.Stores(store, new SimGroupStore(world.groupStore, line), store),
                 metadata,
                 Broker.Lease.of(membership));
-        this.relays = world.outboxes.stream().map(outbox -> broker.outboxRelay(outbox.name, outbox.over(line), process)).toList();
+        this.relays = world.outboxes.stream()
+                .map(outbox -> broker.outboxRelay(outbox.name, outbox.over(line), process))
+                .toList();
     }
 
     SimProcess process() {

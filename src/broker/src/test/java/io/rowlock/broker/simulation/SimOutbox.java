@@ -1,24 +1,24 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.ParkReason;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.outbox.source.StoredBatch;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An application's database with an outbox. It behaves as {@code outbox-1.sql} does, and has a synchronous standby. */
 final class SimOutbox {
@@ -95,7 +95,10 @@ final class SimOutbox {
             public CompletionStage<Unfinished> unfinished() {
                 return call(() -> new Unfinished(
                         List.copyOf(batches.values()),
-                        rows.values().stream().flatMap(row -> Stream.ofNullable(row.lane())).distinct().toList()));
+                        rows.values().stream()
+                                .flatMap(row -> Stream.ofNullable(row.lane()))
+                                .distinct()
+                                .toList()));
             }
 
             @Override
@@ -166,11 +169,14 @@ final class SimOutbox {
             rows.remove(each.rowId());
             parked.put(each.rowId(), each.reason());
         }
-        changes.finished().forEach(id -> Objects.requireNonNull(batches.remove(id)).rows().forEach(row -> rows.remove(row.id())));
+        changes.finished()
+                .forEach(id -> Objects.requireNonNull(batches.remove(id)).rows().forEach(row -> rows.remove(row.id())));
         changes.cancelled().forEach(batches::remove);
         world.events.count("batches cancelled", changes.cancelled().size());
         rows.replaceAll((id, row) -> changes.released().contains(row.lane()) ? moved(row, null) : row);
-        changes.held().forEach(each -> rows.computeIfPresent(each.rowId(), (id, row) -> row.lane() == null ? moved(row, each.lane()) : row));
+        changes.held()
+                .forEach(each -> rows.computeIfPresent(
+                        each.rowId(), (id, row) -> row.lane() == null ? moved(row, each.lane()) : row));
         world.events.count("rows held", changes.held().size());
         for (StoredBatch batch : changes.batches()) {
             if (batches.put(batch.partition(), batch) != null) {
@@ -183,7 +189,16 @@ final class SimOutbox {
 
     private static OutboxRow moved(OutboxRow row, @Nullable PartitionId lane) {
         return new OutboxRow(
-                row.id(), lane, row.timestamp(), row.principal(), row.topic(), row.partition(), row.key(), row.value(), row.headers(), row.size());
+                row.id(),
+                lane,
+                row.timestamp(),
+                row.principal(),
+                row.topic(),
+                row.partition(),
+                row.key(),
+                row.value(),
+                row.headers(),
+                row.size());
     }
 
     @Override

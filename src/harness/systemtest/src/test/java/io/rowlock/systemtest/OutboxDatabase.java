@@ -1,14 +1,14 @@
 package io.rowlock.systemtest;
 
-import java.util.ArrayList;
-import java.sql.Connection;
 import io.rowlock.sql.InstallScript;
-import java.util.List;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.testkit.wait.Wait;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import io.rowlock.testkit.wait.Wait;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A database with Rowlock's functions.
@@ -19,7 +19,10 @@ import io.rowlock.testkit.wait.Wait;
 record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     /** Creates an application's database, and installs the functions as a role without special rights. */
     static OutboxDatabase create(PostgresAccess admin, String name) {
-        run(admin, "CREATE ROLE " + name + " LOGIN PASSWORD '" + name + "-secret'", "CREATE DATABASE " + name + " OWNER " + name);
+        run(
+                admin,
+                "CREATE ROLE " + name + " LOGIN PASSWORD '" + name + "-secret'",
+                "CREATE DATABASE " + name + " OWNER " + name);
         PostgresAccess owner = new PostgresAccess(admin.url().replaceFirst("[^/]*$", name), name, name + "-secret");
         try (Connection connection = owner.connect()) {
             InstallScript.install(connection);
@@ -37,7 +40,8 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
 
     /** Runs each statement in its own transaction. A failure has the {@link SQLException} as its cause. */
     static void run(PostgresAccess role, String... statements) {
-        try (Connection connection = role.connect(); Statement statement = connection.createStatement()) {
+        try (Connection connection = role.connect();
+                Statement statement = connection.createStatement()) {
             for (String sql : statements) {
                 statement.execute(sql);
             }
@@ -53,7 +57,9 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
 
     /** Returns the first column, as the owner. */
     List<String> query(String sql) throws SQLException {
-        try (Connection connection = owner.connect(); Statement statement = connection.createStatement(); ResultSet rows = statement.executeQuery(sql)) {
+        try (Connection connection = owner.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
             List<String> values = new ArrayList<>();
             while (rows.next()) {
                 values.add(rows.getString(1));
@@ -63,6 +69,8 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     }
 
     void awaitEmpty() {
-        Wait.until("the outbox is empty", () -> query("SELECT topic FROM rowlock.v_outbox_backlog").isEmpty());
+        Wait.until(
+                "the outbox is empty",
+                () -> query("SELECT topic FROM rowlock.v_outbox_backlog").isEmpty());
     }
 }

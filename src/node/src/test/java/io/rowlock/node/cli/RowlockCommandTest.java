@@ -52,6 +52,19 @@ class RowlockCommandTest {
     }
 
     @Test
+    void printsTheInstallScript() {
+        assertThat(execute("sql-script")).isZero();
+        assertThat(out.toString()).contains("FUNCTION rowlock.produce(");
+    }
+
+    @Test
+    void rejectsAnInvalidUrlWithoutPrintingIt() {
+        assertThat(execute("install-sql", "jdbc:postgresql://user:s3cret@127.0.0.1/shop"))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains("the URL is invalid").doesNotContain("s3cret");
+    }
+
+    @Test
     void onlySettingsStartANode() {
         assertThat(SettingArguments.areSettings(List.of())).isTrue();
         assertThat(SettingArguments.areSettings(List.of("--rowlock.rack=", "--a=b=c")))

@@ -1,8 +1,8 @@
 package io.rowlock.client.internal.producer;
 
-import io.rowlock.protocol.record.Murmur2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.protocol.record.Murmur2;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
