@@ -67,9 +67,9 @@ record BatchEncoder(PartitionSettings settings, long producerId, short producerE
 
     /** The number of leading rows that fit into one batch, and at least 1. */
     int fitting(List<OutboxRow> rows) {
-        long room =
-                Math.min(settings.validator().maxBatchBytes(), settings.log().segmentBytes())
-                        - RecordBatch.HEADER_BYTES;
+        long room = (long) Math.min(
+                        settings.validator().maxBatchBytes(), settings.log().segmentBytes())
+                - RecordBatch.HEADER_BYTES;
         int count = 0;
         for (OutboxRow row : rows) {
             room -= row.size()
