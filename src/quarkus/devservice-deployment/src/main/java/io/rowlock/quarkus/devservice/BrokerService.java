@@ -1,6 +1,7 @@
 package io.rowlock.quarkus.devservice;
 
 import io.quarkus.deployment.builditem.Startable;
+import io.quarkus.dev.console.DevConsoleManager;
 import io.rowlock.embedded.EmbeddedBroker;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -28,6 +31,7 @@ final class BrokerService implements Startable {
     private final @Nullable Path sharedDirectory;
     private final Thread atExit = new Thread(this::stopAtExit, "rowlock-devservice-exit");
     private volatile Closeable running = () -> {};
+    private Consumer<Properties> relay = source -> {};
     private String address = "";
     private boolean hasJoined;
     private long startMillis;
@@ -53,12 +57,16 @@ final class BrokerService implements Startable {
                 EmbeddedBroker broker = options.start();
                 running = broker::close;
                 address = broker.bootstrapServers();
+                AttachedOutboxes outboxes = new AttachedOutboxes();
+                relay = source -> outboxes.attach(broker, source);
             } else {
                 SharedBroker broker = SharedBroker.join(sharedDirectory, options);
                 running = broker;
                 address = broker.bootstrapServers();
                 hasJoined = !broker.isOwner();
+                relay = broker::offerOutbox;
             }
+            publishRelay();
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The Rowlock Dev Service cannot use " + sharedDirectory + ". Fix the directory, or set "
@@ -68,6 +76,11 @@ final class BrokerService implements Startable {
             thread.setContextClassLoader(deployment);
         }
         startMillis = Duration.ofNanos(System.nanoTime() - since).toMillis();
+    }
+
+    /** Lets the application, which has another class loader, attach its datasources. {@code DevDatabase} reads this key. */
+    void publishRelay() {
+        DevConsoleManager.setGlobal("rowlock-relay " + address, relay);
     }
 
     boolean has(BrokerOptions wanted, @Nullable Path wantedDirectory) {

@@ -25,6 +25,7 @@ final class DevModeBroker {
             running = service;
             shutdown.addCloseTask(DevModeBroker::stop, false);
         }
+        service.publishRelay();
         return service.getConnectionInfo();
     }
 

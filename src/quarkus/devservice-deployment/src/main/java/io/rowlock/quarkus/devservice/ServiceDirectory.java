@@ -6,13 +6,16 @@ import java.io.Reader;
 import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -34,6 +37,7 @@ final class ServiceDirectory {
                     .orElse(0L) + "-";
 
     private static final String MEMBER_SUFFIX = ".member";
+    private static final String OUTBOX_SUFFIX = ".outbox";
 
     /** The shared broker, and the member that runs it or ran it last. */
     record Broker(String owner, int port, Path data) {}
@@ -108,6 +112,12 @@ final class ServiceDirectory {
 
     /** Deletes the files of dead members. If no member is left, also deletes the broker's file and its temporary data. */
     void deleteUnused() throws IOException {
+        for (Path file : outboxFiles()) {
+            String name = file.getFileName().toString();
+            if (!isAlive(name.substring(0, name.indexOf(MEMBER_SUFFIX) + MEMBER_SUFFIX.length()))) {
+                Files.delete(file);
+            }
+        }
         boolean isUsed = false;
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(each -> each.toString().endsWith(MEMBER_SUFFIX))
@@ -137,10 +147,7 @@ final class ServiceDirectory {
         if (!Files.exists(brokerFile)) {
             return null;
         }
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(brokerFile)) {
-            properties.load(reader);
-        }
+        Properties properties = load(brokerFile);
         return new Broker(
                 properties.getProperty("owner"),
                 Integer.parseInt(properties.getProperty("port")),
@@ -152,10 +159,42 @@ final class ServiceDirectory {
         properties.setProperty("owner", broker.owner());
         properties.setProperty("port", Integer.toString(broker.port()));
         properties.setProperty("data", broker.data().toString());
-        Path next = directory.resolve("broker.next");
+        store(properties, brokerFile);
+    }
+
+    /** Stores the connection settings of a member's database, until the member is gone. */
+    void writeOutbox(String member, Properties source) throws IOException {
+        UUID id = UUID.nameUUIDFromBytes(source.getProperty("url", "").getBytes(StandardCharsets.UTF_8));
+        store(source, directory.resolve(member + "." + id + OUTBOX_SUFFIX));
+    }
+
+    List<Properties> readOutboxes() throws IOException {
+        List<Properties> sources = new ArrayList<>();
+        for (Path file : outboxFiles()) {
+            sources.add(load(file));
+        }
+        return sources;
+    }
+
+    private List<Path> outboxFiles() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(each -> each.toString().endsWith(OUTBOX_SUFFIX)).toList();
+        }
+    }
+
+    private static Properties load(Path file) throws IOException {
+        Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(file)) {
+            properties.load(reader);
+        }
+        return properties;
+    }
+
+    private void store(Properties properties, Path file) throws IOException {
+        Path next = directory.resolve("next");
         try (Writer writer = Files.newBufferedWriter(next)) {
             properties.store(writer, null);
         }
-        Files.move(next, brokerFile, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

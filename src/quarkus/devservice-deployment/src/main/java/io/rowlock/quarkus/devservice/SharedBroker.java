@@ -8,10 +8,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ final class SharedBroker implements Closeable {
     private static final long CHECK_INTERVAL_MS = 250;
 
     private final ServiceDirectory directory;
+    private final AttachedOutboxes outboxes = new AttachedOutboxes();
     private final String name = ServiceDirectory.newMemberName();
     private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "rowlock-devservice");
@@ -52,8 +55,8 @@ final class SharedBroker implements Closeable {
         SharedBroker member = new SharedBroker(new ServiceDirectory(path));
         try {
             member.directory.exclusively(() -> member.enter(wanted));
+            member.checkLater();
             if (!member.isOwner()) {
-                member.checkLater();
                 member.createTopics(wanted.topics());
             }
         } catch (IOException | RuntimeException e) {
@@ -100,12 +103,15 @@ final class SharedBroker implements Closeable {
 
     private void check() {
         try {
-            directory.exclusively(this::takeOverIfOrphaned);
+            directory.exclusively(() -> {
+                takeOverIfOrphaned();
+                attachOutboxes();
+            });
         } catch (IOException | RuntimeException e) {
             LOG.logf(
                     hasLoggedFailure ? Logger.Level.DEBUG : Logger.Level.ERROR,
                     e,
-                    "Cannot restart the shared broker at %s. The Dev Service keeps trying",
+                    "Cannot restart the shared broker at %s, or attach an outbox to it. The Dev Service keeps trying",
                     bootstrapServers());
             hasLoggedFailure = true;
         }
@@ -115,10 +121,25 @@ final class SharedBroker implements Closeable {
         ServiceDirectory.Broker existing = directory.read();
         if (registration != null && !isOwner() && existing != null && !directory.isAlive(existing.owner())) {
             run(existing.port(), existing.data(), Map.of());
-            checks.shutdown();
             LOG.infof(
                     "Rowlock Dev Service took over the broker at %s, because its application stopped",
                     bootstrapServers());
+        }
+    }
+
+    /** Asks the member that runs the broker, now or later, to relay a database's outbox. */
+    void offerOutbox(Properties source) {
+        try {
+            directory.exclusively(() -> directory.writeOutbox(name, source));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The Rowlock Dev Service cannot register an outbox", e);
+        }
+    }
+
+    private void attachOutboxes() throws IOException {
+        EmbeddedBroker running = broker;
+        if (running != null) {
+            directory.readOutboxes().forEach(source -> outboxes.attach(running, source));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.quarkus.runtime.sql;
 
+import io.quarkus.dev.console.DevConsoleManager;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -7,22 +8,31 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Installs Rowlock's SQL in a channel's datasource, in dev mode and tests. */
+/** Installs Rowlock's SQL in a channel's datasource, and attaches it to the Dev Service's relay, in dev mode and tests. */
 public final class DevDatabase {
 
     /** The install script. The build creates this resource only for dev mode and tests. */
     public static final String SCRIPT = "META-INF/rowlock/install.sql";
+
+    private static final String FIND =
+            "SELECT to_regclass('rowlock.cluster') IS NULL WHERE to_regproc('rowlock.consume') IS NOT NULL";
 
     private DevDatabase() {}
 
     /** @param name null for the default datasource */
     static void prepare(@Nullable String name, DataSource source) {
         try (InputStream script = Thread.currentThread().getContextClassLoader().getResourceAsStream(SCRIPT)) {
-            if (script != null) {
-                install(source, new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            if (script != null && install(source, new String(script.readAllBytes(), StandardCharsets.UTF_8))) {
+                attach(name);
             }
         } catch (IOException | SQLException e) {
             throw new IllegalStateException(
@@ -33,17 +43,43 @@ public final class DevDatabase {
         }
     }
 
-    /** Leaves a database alone if it has the functions, because its user may lack the right to replace them. */
-    private static void install(DataSource source, String script) throws SQLException {
+    private static void attach(@Nullable String name) {
+        Config config = ConfigProvider.getConfig();
+        // The Dev Service's BrokerService sets this key.
+        Consumer<Properties> relay = DevConsoleManager.getGlobal("rowlock-relay "
+                + config.getOptionalValue("kafka.bootstrap.servers", String.class)
+                        .orElse(""));
+        if (relay == null) {
+            return;
+        }
+        List<String> prefixes = name == null ? List.of("") : List.of(name + ".", '"' + name + "\".");
+        Properties source = new Properties();
+        Map.of("url", "jdbc.url", "username", "username", "password", "password")
+                .forEach((key, setting) -> prefixes.stream()
+                        .flatMap(prefix ->
+                                config
+                                        .getOptionalValue("quarkus.datasource." + prefix + setting, String.class)
+                                        .stream())
+                        .findFirst()
+                        .ifPresent(value -> source.setProperty(key, value)));
+        relay.accept(source);
+    }
+
+    /**
+     * Leaves a database alone if it has the functions, because its user may lack the right to replace them. Returns false for a
+     * cluster's database, which its own nodes relay.
+     */
+    private static boolean install(DataSource source, String script) throws SQLException {
         try (Connection connection = source.getConnection();
                 Statement statement = connection.createStatement()) {
-            try (ResultSet found = statement.executeQuery("SELECT WHERE to_regproc('rowlock.consume') IS NOT NULL")) {
+            try (ResultSet found = statement.executeQuery(FIND)) {
                 if (found.next()) {
-                    return;
+                    return found.getBoolean(1);
                 }
             }
             statement.setEscapeProcessing(false);
             statement.execute(script);
+            return true;
         }
     }
 }
