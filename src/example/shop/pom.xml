@@ -17,15 +17,25 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-connector</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-messaging</artifactId>
+      <artifactId>quarkus-rowlock</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-rest-jackson</artifactId>
+    </dependency>
+    <!-- Only for the build order: Quarkus needs this module to package the application. -->
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>quarkus-rowlock-deployment</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -17,16 +17,21 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-connector</artifactId>
+      <artifactId>quarkus-rowlock</artifactId>
     </dependency>
+    <!-- Only for the build order: Quarkus needs this module to package the application. -->
     <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-messaging</artifactId>
-    </dependency>
-    <!-- Writes and reads the payloads, which are JSON. -->
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-jackson</artifactId>
+      <groupId>io.rowlock</groupId>
+      <artifactId>quarkus-rowlock-deployment</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

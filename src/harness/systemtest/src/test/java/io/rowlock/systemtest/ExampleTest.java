@@ -15,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -62,10 +63,31 @@ class ExampleTest {
         }
 
         void order(String customer, String item) throws IOException {
-            HttpRequest.Builder request = HttpRequest.newBuilder(at("/orders"))
+            assertThat(send(form("count=2&customer=" + customer + "&item=" + item), BodyHandlers.ofString()))
+                    .contains(customer, item);
+        }
+
+        private HttpRequest.Builder form(String fields) {
+            return HttpRequest.newBuilder(at("/orders"))
                     .header("Content-Type", "application/x-www-form-urlencoded")
-                    .POST(BodyPublishers.ofString("count=2&customer=" + customer + "&item=" + item));
-            assertThat(send(request, BodyHandlers.ofString())).contains(customer, item);
+                    .POST(BodyPublishers.ofString(fields));
+        }
+
+        void assertRejectsInvalidForms() throws Exception {
+            assertRejects(HttpRequest.newBuilder(at("/orders")).POST(BodyPublishers.noBody()), "customer is required");
+            assertRejects(form(""), "customer is required");
+            assertRejects(form("customer=Zoe&item=+&count=1"), "item is required");
+            assertRejects(form("customer=Zoe&item=milk"), "count is required");
+            assertRejects(form("item=milk&count=1&customer=" + "Z".repeat(101)), "customer has 101 characters");
+            for (String count : List.of("0", "-1", "1000", "1.5", "two", "99999999999")) {
+                assertRejects(form("customer=Zoe&item=milk&count=" + count), "from 1 to 999, not '" + count + "'");
+            }
+        }
+
+        private void assertRejects(HttpRequest.Builder request, String message) throws Exception {
+            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+            assertThat(response.body()).contains(message);
+            assertThat(response.statusCode()).isEqualTo(400);
         }
 
         /** Returns when the page has received that update about a customer's order. */
@@ -97,6 +119,7 @@ class ExampleTest {
     @Test
     void ordersWaitForAWarehouseAndEveryPageShowsTheirOutcome(ServerProcess broker) throws Exception {
         try (Shop shop = new Shop(broker)) {
+            shop.assertRejectsInvalidForms();
             shop.order("Ada", "bread");
             shop.order("Bob", "unicorn");
             shop.awaitNews("Ada", "waiting");
