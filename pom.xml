@@ -30,6 +30,7 @@
     <module>src/quarkus/devservice</module>
     <module>src/quarkus/devservice-deployment</module>
     <module>src/quarkus/runtime</module>
+    <module>src/quarkus/runtime-dev</module>
     <module>src/quarkus/deployment</module>
     <module>src/example/shop</module>
     <module>src/example/warehouse</module>
@@ -41,6 +42,7 @@
     <module>src/harness/connector-contract</module>
     <module>src/harness/deployment</module>
     <module>src/harness/distribution</module>
+    <module>src/harness/browser</module>
     <module>src/harness/bench</module>
   </modules>
 
@@ -64,6 +66,7 @@
     <smallrye-reactive-messaging.version>4.33.0</smallrye-reactive-messaging.version>
     <weld.version>6.0.3.Final</weld.version>
     <archunit.version>1.5.0</archunit.version>
+    <selenium.version>4.35.0</selenium.version>
     <jimfs.version>1.3.2</jimfs.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -177,6 +180,11 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>quarkus-rowlock-deployment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-dev</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

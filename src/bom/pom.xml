@@ -57,6 +57,11 @@
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
+        <artifactId>quarkus-rowlock-dev</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
         <artifactId>quarkus-rowlock-devservice-deployment</artifactId>
         <version>${project.version}</version>
       </dependency>

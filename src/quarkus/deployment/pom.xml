@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.rowlock</groupId>
+      <artifactId>quarkus-rowlock-dev</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
       <artifactId>quarkus-rowlock-devservice-deployment</artifactId>
     </dependency>
     <dependency>
@@ -30,6 +34,10 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-jackson-deployment</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-devui-deployment-spi</artifactId>
     </dependency>
   </dependencies>
 

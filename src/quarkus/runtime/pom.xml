@@ -44,6 +44,11 @@
       <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-extension-maven-plugin</artifactId>
+        <configuration>
+          <conditionalDevDependencies>
+            <artifact>io.rowlock:quarkus-rowlock-dev:${project.version}</artifact>
+          </conditionalDevDependencies>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.function.BiConsumer;
@@ -66,6 +67,8 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     private final List<IncomingChannel> incoming = new CopyOnWriteArrayList<>();
     private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
     private final List<OutboxChannel> outboxes = new CopyOnWriteArrayList<>();
+    private final Map<Direction, List<ResolvedConfig>> configs =
+            Map.of(Direction.INCOMING, new CopyOnWriteArrayList<>(), Direction.OUTGOING, new CopyOnWriteArrayList<>());
     private final SqlMethods sqlMethods = new SqlMethods();
 
     @Inject
@@ -169,7 +172,14 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         }
         String channel = config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class);
         Map<String, Attribute> attributes = AttributeSources.collect(channel, config, root, beans);
-        return ResolvedConfig.of(config, AttributeCheck.check(channel, direction, attributes, root));
+        ResolvedConfig resolved = ResolvedConfig.of(config, AttributeCheck.check(channel, direction, attributes, root));
+        Objects.requireNonNull(configs.get(direction)).add(resolved);
+        return resolved;
+    }
+
+    /** Returns the configuration of each channel with this direction, for the Quarkus extension. */
+    public List<ResolvedConfig> configs(Direction direction) {
+        return List.copyOf(configs.getOrDefault(direction, List.of()));
     }
 
     private OpenTelemetry telemetry() {

@@ -8,10 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lints test scripts with Ruff and ESLint. List each new script here. */
+/** Lints test scripts and browser code with Ruff, ESLint and TypeScript. List each new script here. */
 class ScriptLintTest {
     private static final Path SOURCES = ProjectLayout.root().resolve("src/harness/systemtest/src/test");
 
@@ -30,7 +31,12 @@ class ScriptLintTest {
 
     /** ESLint skips files outside its working directory, so the script is its standard input. */
     @ParameterizedTest
-    @ValueSource(strings = {"javascript/kafkajs/secured.js", "javascript/eslint/eslint.config.js"})
+    @ValueSource(
+            strings = {
+                "javascript/kafkajs/secured.js",
+                "javascript/eslint/eslint.config.js",
+                "javascript/eslint/browser.config.js"
+            })
     void eslintAccepts(String script) throws IOException {
         Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
         List<String> command = List.of(
@@ -42,6 +48,30 @@ class ScriptLintTest {
 
         CommandResult result = CommandResult.of(command, Files.readString(SOURCES.resolve(script)));
 
+        assertThat(result.exitCode()).as(result::toString).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "src/quarkus/deployment/src/main/resources/dev-ui")
+    void eslintAcceptsBrowserCode(String directory) {
+        Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
+        List<String> command = List.of(
+                "env",
+                "--chdir=" + ProjectLayout.root().resolve(directory),
+                "node",
+                installed.resolve("node_modules/eslint/bin/eslint.js").toString(),
+                "--config=" + installed.resolve("browser.config.js"),
+                "--max-warnings=0");
+        CommandResult result = CommandResult.of(command, "");
+        assertThat(result.exitCode()).as(result::toString).isZero();
+    }
+
+    /** Checks the JSDoc types of the directories that {@code tsconfig.json} lists. */
+    @Test
+    void typeScriptAcceptsBrowserCode() {
+        Path installed = NpmClient.install("eslint", "typescript", "5.9.3").installed();
+        String tsc = installed.resolve("node_modules/typescript/bin/tsc").toString();
+        CommandResult result = CommandResult.of(List.of("node", tsc, "--project", installed.toString()), "");
         assertThat(result.exitCode()).as(result::toString).isZero();
     }
 }
