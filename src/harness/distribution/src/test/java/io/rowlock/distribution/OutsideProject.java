@@ -1,10 +1,14 @@
 package io.rowlock.distribution;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** A user's Maven project, with its own {@link LocalRepository}. */
 record OutsideProject(Path directory, LocalRepository localRepository) {
@@ -27,5 +31,11 @@ record OutsideProject(Path directory, LocalRepository localRepository) {
         List<String> command = new ArrayList<>(List.of("mvn", "-B", localRepository.option()));
         command.addAll(List.of(arguments));
         return Command.run(directory, command);
+    }
+
+    static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(OutsideProject.class.getResourceAsStream("/" + name), name)) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
     }
 }

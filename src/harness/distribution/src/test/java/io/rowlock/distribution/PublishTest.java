@@ -1,33 +1,29 @@
 package io.rowlock.distribution;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Publishes the libraries to a file repository, inspects it, and builds a plain Maven project against it. */
 @LongTier
+@ExtendWith(SharedRepository.class)
 class PublishTest {
-    private static final String VERSION = "7.8.9-test";
     private static final String BOM = "rowlock-bom";
     private static final List<String> LIBRARIES = Pom.ofModule("src/bom").managedArtifacts();
 
-    private static PublishedRepository repository;
+    private final PublishedRepository repository;
 
-    @BeforeAll
-    static void publish(@TempDir Path scratch) throws Exception {
-        repository = PublishedRepository.publish(scratch, VERSION);
+    PublishTest(PublishedRepository repository) {
+        this.repository = repository;
     }
 
     @Test
@@ -48,7 +44,7 @@ class PublishTest {
     void bomManagesOnlyTheLibraries() {
         Pom bom = Pom.read(repository.file(BOM, ".pom"));
         assertThat(bom.managedArtifacts()).containsExactlyElementsOf(LIBRARIES);
-        assertThat(bom.values("version")).containsExactly(VERSION);
+        assertThat(bom.values("version")).containsExactly(repository.version());
         assertThat(bom.values("//dependency/version")).containsOnly("${project.version}");
         assertThat(bom.values("parent | dependencies/* | profiles | build")).isEmpty();
         assertThat(bom.values("name | description")).hasSize(2);
@@ -80,24 +76,19 @@ class PublishTest {
     @Test
     void plainMavenProjectUsesTheClientAndTheEmbeddedBroker(@TempDir Path scratch) throws Exception {
         OutsideProject project = OutsideProject.create(scratch);
-        project.write("pom.xml", resource("plain/project.xml"));
-        project.write("src/test/java/example/OrdersTest.java", resource("plain/OrdersTest.java.txt"));
+        project.write("pom.xml", OutsideProject.resource("plain/project.xml"));
+        project.write("src/test/java/example/OrdersTest.java", OutsideProject.resource("plain/OrdersTest.java.txt"));
         assertThat(project.localRepository().directory().resolve("io/rowlock")).doesNotExist();
 
-        String output = project.maven("-Drowlock.url=" + repository.url(), "-Drowlock.version=" + VERSION, "verify");
+        String output = project.maven(
+                "-Drowlock.url=" + repository.url(), "-Drowlock.version=" + repository.version(), "verify");
 
         assertThat(output).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0");
     }
 
-    private static List<String> entries(String artifactId, String suffix) throws IOException {
+    private List<String> entries(String artifactId, String suffix) throws IOException {
         try (ZipFile jar = new ZipFile(repository.file(artifactId, suffix).toFile())) {
             return jar.stream().map(ZipEntry::getName).toList();
-        }
-    }
-
-    private static String resource(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(PublishTest.class.getResourceAsStream("/" + name), name)) {
-            return new String(in.readAllBytes(), UTF_8);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** A file repository that {@code src/bom/publish} filled from this checkout. */
 record PublishedRepository(Path directory, String version) {
 
-    /** Builds and deploys the libraries below {@code scratch}. This is slow, so share the result between tests. */
+    /** Builds and deploys the libraries below {@code scratch}. This is slow, so tests use {@link SharedRepository}. */
     static PublishedRepository publish(Path scratch, String version) throws IOException, InterruptedException {
         PublishedRepository repository = new PublishedRepository(scratch.resolve("published"), version);
         LocalRepository local = LocalRepository.create(scratch.resolve("publisher-repository"));

@@ -1,0 +1,144 @@
+package io.rowlock.distribution;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.distribution.TutorialPage.Block;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the Quarkus tutorial block by block. Only the repository's URL, Rowlock's version and the HTTP port differ. */
+@LongTier
+@ExtendWith(SharedRepository.class)
+class TutorialTest {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    private final int port = FreePorts.take();
+    private OutsideProject project;
+    private Terminal terminal;
+    private @Nullable Command latest;
+
+    @BeforeEach
+    void openTerminal(@TempDir Path scratch) throws Exception {
+        project = OutsideProject.create(scratch);
+        terminal = Terminal.open(project, scratch, port);
+    }
+
+    @AfterEach
+    void stopLatestCommand() throws IOException {
+        try (Command command = latest) {
+            latest = null;
+            if (command != null) {
+                command.stop();
+            }
+        }
+    }
+
+    @Test
+    void leadsFromAnEmptyDirectoryToATestedService(PublishedRepository repository) throws Exception {
+        Pom root = Pom.ofModule(".");
+        String page = Files.readString(ProjectLayout.root().resolve("docs/get-started/quarkus-tutorial.md"))
+                .replace("file://${user.home}/rowlock-repository", repository.url())
+                .replace(root.values("version").get(0), repository.version())
+                .replace("localhost:8080", "localhost:" + port);
+        assertThat(page)
+                .contains("<quarkus.version>"
+                        + root.values("properties/quarkus.version").get(0) + "<");
+        assertThat(project.localRepository().directory().resolve("io/rowlock")).doesNotExist();
+
+        for (Block block : TutorialPage.blocks(page)) {
+            switch (block.language()) {
+                case "sh" -> start(block.text());
+                case "text" -> awaitLog(block.text());
+                case "console" -> runAndCompare(block.text());
+                case "diff" -> editAndAwaitReload(block);
+                default -> project.write(block.file(), block.text());
+            }
+        }
+
+        Path application = project.directory().resolve("target/quarkus-app");
+        assertThat(application.resolve("quarkus-run.jar")).exists();
+        assertThat(application.resolve("lib/main"))
+                .isDirectoryContaining("glob:**rowlock-connector*")
+                .isDirectoryNotContaining("glob:**rowlock-{broker,embedded}*");
+    }
+
+    private Command latest() {
+        return Objects.requireNonNull(latest, "no command has started");
+    }
+
+    private void start(String command) throws Exception {
+        stopLatestCommand();
+        latest = terminal.start(command);
+        if (!command.contains("quarkus:dev")) {
+            latest().awaitSuccess();
+        }
+    }
+
+    /** In the expected lines, 3 dots match any text. The first start may download Quarkus. */
+    private void awaitLog(String lines) throws IOException {
+        for (String line : lines.lines().toList()) {
+            Pattern expected = Pattern.compile(
+                    Arrays.stream(line.split("\\.{3}")).map(Pattern::quote).collect(joining(".*")));
+            Wait.await("the log has: " + line)
+                    .atMost(Duration.ofMinutes(15))
+                    .pollInterval(POLL_INTERVAL)
+                    .until(() -> {
+                        String log = latest().output();
+                        return expected.matcher(log).find() || log.contains("Failed to start") || !latest().isAlive();
+                    });
+            assertThat(latest().output()).containsPattern(expected);
+        }
+    }
+
+    /** A command without output runs once. One with output is a query, which the reader repeats until it has the result. */
+    private void runAndCompare(String session) throws Exception {
+        for (String step : session.substring("$ ".length()).split("\n\\$ ")) {
+            String command = step.lines().findFirst().orElseThrow();
+            String expected = step.substring(command.length()).strip();
+            if (expected.isEmpty()) {
+                assertThat(terminal.run(command)).as(command).isEmpty();
+            } else {
+                Wait.await(command)
+                        .pollInterval(POLL_INTERVAL)
+                        .untilAsserted(() -> assertThat(terminal.run(command))
+                                .as(latest().output())
+                                .isEqualTo(expected));
+            }
+        }
+    }
+
+    /** Dev mode ignores changes for 2 s after a request. A reader takes longer than that, but this test does not. */
+    private void editAndAwaitReload(Block diff) throws IOException {
+        String source = Files.readString(project.directory().resolve(diff.file()));
+        assertThat(source).contains(side(diff, "-"));
+        project.write(diff.file(), source.replace(side(diff, "-"), side(diff, "+")));
+        Wait.await("the live reload").pollInterval(POLL_INTERVAL).untilAsserted(() -> {
+            terminal.run("curl -s localhost:" + port);
+            assertThat(latest().output()).contains("Live reload total time");
+        });
+    }
+
+    private static String side(Block diff, String sign) {
+        return diff.text()
+                .lines()
+                .filter(line -> line.startsWith(sign))
+                .map(line -> line.substring(1))
+                .collect(joining("\n"));
+    }
+}
