@@ -7,7 +7,10 @@ import java.util.UUID;
 import org.jboss.resteasy.reactive.RestForm;
 
 /** The submitted order form. A missing field is null. */
-public record OrderForm(@RestForm String customer, @RestForm String item, @RestForm String count) {
+public record OrderForm(
+        @RestForm String customer,
+        @RestForm String item,
+        @RestForm String count) {
 
     private static final int MAX_LENGTH = 100;
 
@@ -21,7 +24,8 @@ public record OrderForm(@RestForm String customer, @RestForm String item, @RestF
             throw invalid("The field " + field + " is required.");
         }
         if (value.length() > MAX_LENGTH) {
-            throw invalid("The field " + field + " has " + value.length() + " characters. The limit is " + MAX_LENGTH + ".");
+            throw invalid(
+                    "The field " + field + " has " + value.length() + " characters. The limit is " + MAX_LENGTH + ".");
         }
         return value.strip();
     }
