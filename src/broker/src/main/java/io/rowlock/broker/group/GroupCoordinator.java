@@ -272,7 +272,7 @@ public final class GroupCoordinator {
 
     /**
      * Like {@link #commit}, but the offsets stay pending until their transaction is decided. Fails with
-     * INVALID_TXN_STATE if the transaction is no longer ongoing.
+     * COORDINATOR_LOAD_IN_PROGRESS if the transaction is no longer ongoing.
      */
     public void commitInTransaction(
             String groupId,

@@ -93,7 +93,7 @@ final class TransactionTable {
             request.respond(TransactionResult.failure(ErrorCode.POLICY_VIOLATION));
         } else {
             TransactionEntry target = entry == null ? add(after) : entry;
-            if (!after.equals(before)) {
+            if (!after.equals(before) || transition.isFinal()) {
                 change(target, after);
             }
             target.waiters.add(new TransactionEntry.Waiter(

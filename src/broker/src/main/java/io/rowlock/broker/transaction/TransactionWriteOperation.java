@@ -57,7 +57,8 @@ final class TransactionWriteOperation extends StoreOperation {
     @Override
     public void complete(long nowNanos) {
         entry.writing = false;
-        entry.durable = sent;
+        // The markers may have completed the transaction during this write.
+        entry.durable = entry.completionUnwritten ? entry.current : sent;
         entry.persistedVersion = sentVersion;
         table.advance(entry);
     }

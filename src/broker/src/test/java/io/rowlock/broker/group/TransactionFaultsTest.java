@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
 import io.rowlock.broker.transaction.TransactionCoordinator;
 import io.rowlock.broker.transaction.peer.MarkerSender;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The transaction coordinator on the slots of a group coordinator, with store faults and slow leaders. */
 class TransactionFaultsTest {
@@ -99,6 +103,33 @@ class TransactionFaultsTest {
         assertThat(held).containsExactly(ErrorCode.NONE);
         assertThat(markers.get(markers.size() - 1).coordinatorEpoch())
                 .isGreaterThan(markers.get(0).coordinatorEpoch());
+    }
+
+    @Test
+    void offsetsThatLoseTheRaceAgainstAnAbortAreRetriedAndThenFenced() {
+        assertThat(submit("t", new TransactionCommand.Abort(1))).containsExactly(ErrorCode.NONE);
+        OffsetCommit offset = new OffsetCommit(new OffsetKey("g", CoordinatorFixture.TOPIC, 0), 5, -1, "", null);
+        List<ErrorCode> responses = new ArrayList<>();
+        node.coordinator()
+                .commitInTransaction(
+                        "g",
+                        CoordinatorFixture.STRANGER,
+                        new TransactionalOffsets("t", 7, EPOCH, 1, List.of(offset)),
+                        Runnable::run,
+                        result -> responses.add(result.error()));
+        node.run();
+        assertThat(responses).containsExactly(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+        assertThat(submit("t", new Add(7, EPOCH, List.of()))).containsExactly(ErrorCode.PRODUCER_FENCED);
+    }
+
+    /** The request may be for a later transaction, which only the successor knows. */
+    @ParameterizedTest
+    @ValueSource(shorts = {EPOCH, EPOCH + 1})
+    void aReplacedCoordinatorNeitherConfirmsNorFencesFromMemory(short epoch) {
+        assertThat(submit("t", new End(7, EPOCH, true, false))).containsExactly(ErrorCode.NONE);
+        node.elapse(Duration.ofSeconds(7));
+        assertThat(node.takeOver(2)).isNotEmpty();
+        assertThat(submit("t", new End(7, epoch, true, false))).containsExactly(ErrorCode.NOT_COORDINATOR);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.rowlock.broker.group.offsets;
 
 import io.rowlock.broker.group.queue.OnceCallback;
+import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.TransactionalOffsets;
@@ -11,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Persists the offsets of one TxnOffsetCommit request as pending. */
+/**
+ * Persists the offsets of one TxnOffsetCommit request as pending. If the transaction has ended since its verification, the
+ * client retries, and the next verification reports why.
+ */
 public final class PendingOffsetsOperation extends StoreOperation {
 
     private final TransactionalOffsets request;
@@ -19,7 +23,7 @@ public final class PendingOffsetsOperation extends StoreOperation {
     private final OnceCallback<OffsetCommitResult> callback;
     private final long bytes;
     /** Written when the store completes, before the owner reads it. */
-    private OffsetCommitResult result = OffsetCommitResult.failure(ErrorCode.INVALID_TXN_STATE);
+    private OffsetCommitResult result = OffsetCommitResult.failure(OperationQueue.TRY_AGAIN);
 
     /** @param onPersisted runs when the offsets are persisted, before the callback */
     public PendingOffsetsOperation(

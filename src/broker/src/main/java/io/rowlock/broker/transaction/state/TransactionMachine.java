@@ -149,10 +149,12 @@ public record TransactionMachine(TransactionSettings settings, long nowMs, long 
         return current.state().isPrepared() ? Transition.hold(current) : null;
     }
 
+    /** The producer id that the latest bump replaced is fenced like any older epoch. */
     private static Transition fenced(TransactionSnapshot current, long producerId) {
         return Transition.respond(
                 current,
                 producerId == current.producer().producerId()
+                                || producerId == current.producer().lastProducerId()
                         ? ErrorCode.PRODUCER_FENCED
                         : ErrorCode.INVALID_PRODUCER_ID_MAPPING);
     }
@@ -164,7 +166,8 @@ public record TransactionMachine(TransactionSettings settings, long nowMs, long 
         // it.
         boolean mayRetry = current.epochBumped() && (end.bumpEpoch() || (end.commit() && state.isCommit()));
         if (mayRetry && producer.isRetry(end.producerId(), end.epoch())) {
-            return repeat(current, end);
+            // The commit has lost the race against a timeout. Kafka Streams recovers from this error (KAFKA-20785).
+            return end.commit() && state.isAbort() ? fenced(current, end.producerId()) : repeat(current, end);
         }
         if (!producer.isCurrent(end.producerId(), end.epoch())) {
             return fenced(current, end.producerId());

@@ -22,6 +22,14 @@ public record Transition(@Nullable TransactionSnapshot state, Action action, Err
         ALLOCATE_PRODUCER_ID
     }
 
+    /**
+     * Whether the response reports an outcome or a rejection. The state must then be written even if it has not changed,
+     * because only a write shows that no successor has a later state.
+     */
+    public boolean isFinal() {
+        return action == Action.RESPOND_AFTER_MARKERS || (action == Action.RESPOND && error != ErrorCode.NONE);
+    }
+
     static Transition respond(@Nullable TransactionSnapshot state, ErrorCode error) {
         return new Transition(state, Action.RESPOND, error);
     }

@@ -93,7 +93,7 @@ class TransactionMachineTest {
         accepts(new End(7, E0, false, true));
         complete();
         accepts(new End(7, E0, false, true));
-        rejects(new End(7, E0, true, true), ErrorCode.INVALID_TXN_STATE);
+        rejects(new End(7, E0, true, true), ErrorCode.PRODUCER_FENCED);
         accepts(new Add(7, E1, FIRST));
         rejects(new End(7, E0, false, true), ErrorCode.PRODUCER_FENCED);
         rejects(new Init(1_000, 7, E0), ErrorCode.PRODUCER_FENCED);
@@ -134,6 +134,25 @@ class TransactionMachineTest {
         accepts(new End(7, LAST, true, true));
         accepts(new Add(8, E0, FIRST));
         assertThat(state.markerProducerId()).isEqualTo(8);
+    }
+
+    @Test
+    void aCommitAfterATimeoutIsFencedButAnAbortSucceeds() {
+        accepts(new Add(7, E0, FIRST));
+        accepts(new Abort(1));
+        rejects(new End(7, E0, true, true), ErrorCode.PRODUCER_FENCED);
+        complete();
+        rejects(new End(7, E0, true, true), ErrorCode.PRODUCER_FENCED);
+        accepts(new End(7, E0, false, true));
+    }
+
+    @Test
+    void aTimeoutInTheLastEpochFencesLikeAnyOther() {
+        state = empty(LAST);
+        accepts(new Add(7, LAST, FIRST));
+        accepts(new Abort(1));
+        rejects(new Add(7, LAST, FIRST), ErrorCode.PRODUCER_FENCED);
+        rejects(new End(7, LAST, true, false), ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
