@@ -65,7 +65,8 @@ final class Coordinators {
                         owners,
                         producerIds::next,
                         metadata::image,
-                        catchUp),
+                        catchUp,
+                        threads.readers()),
                 ports.clock(),
                 ports.scheduler(),
                 ports.random());
@@ -100,11 +101,13 @@ final class Coordinators {
                 groups.onNodesChanged();
             }
         });
+        transactions.repair().start();
         return loaded.thenCompose(done -> transactions.coordinator().start());
     }
 
     /** Rejects further requests, and releases the slots to the other nodes. */
     CompletionStage<Void> stop() {
+        transactions.repair().stop();
         return transactions.coordinator().stop().thenCompose(done -> groups.stop());
     }
 }

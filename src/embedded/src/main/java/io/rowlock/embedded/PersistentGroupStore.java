@@ -68,8 +68,8 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
     }
 
     @Override
-    public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
-        return memory.transactions().findByProducerId(producerId);
+    public CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds) {
+        return memory.transactions().findByProducerIds(producerIds);
     }
 
     @Override

@@ -146,6 +146,10 @@ public final class BrokerMetrics {
     public static final Metric SUPER_USERS_ONLY = Metric.gauge(
             "rowlock_super_users_only",
             "1 while this node serves only super users, because the restored users and ACLs need confirmation");
+    public static final Metric TRANSACTION_REPAIRS = Metric.counter(
+            "rowlock_transaction_repairs_total",
+            "Transactions that leaders ended without a coordinator, counted for each partition",
+            "outcome");
     public static final Metric BROKERS_FENCED = Metric.counter(
             "rowlock_elections_total", "Nodes that this node has fenced, which starts elections for their partitions");
 
@@ -204,6 +208,7 @@ public final class BrokerMetrics {
                 LEASE_AGE,
                 LEASE_RENEWALS,
                 SUPER_USERS_ONLY,
+                TRANSACTION_REPAIRS,
                 BROKERS_FENCED,
                 EVENT_LOOP_DELAYS,
                 OWNER_DELAYS);

@@ -173,6 +173,7 @@ final class LeaderRole implements Role {
                         producer.producerId(),
                         producer.epoch(),
                         producer.txnFirstOffset(),
+                        producer.lastSequence(),
                         transactions().openSinceNanos(producer, sinceNanos)))
                 .toList();
     }

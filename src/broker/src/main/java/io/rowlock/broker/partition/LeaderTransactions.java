@@ -38,7 +38,15 @@ final class LeaderTransactions {
     }
 
     private void stageVerified(PartitionAppend append, long transactionNumber) {
-        long producerId = new RecordBatch(append.records()).producerId();
+        RecordBatch batch = new RecordBatch(append.records());
+        long producerId = batch.producerId();
+        ActiveProducer earlier = log.activeProducer(producerId);
+        if (earlier != null
+                && earlier.txnFirstOffset() >= 0
+                && earlier.epoch() < batch.producerEpoch()
+                && !abortBefore(append, earlier)) {
+            return;
+        }
         if (partition.stageNow(append)) {
             long now = partition.owner().nowNanos();
             verified.put(producerId, new Verified(transactionNumber, openFirstOffset(producerId), now));
@@ -46,12 +54,29 @@ final class LeaderTransactions {
         }
     }
 
+    /**
+     * Aborts a hanging transaction, whose records the next one would otherwise commit. A coordinator verifies a later
+     * epoch only after all its markers for earlier ones. Returns false after rejecting the append.
+     */
+    private boolean abortBefore(PartitionAppend append, ActiveProducer hanging) {
+        long producerId = hanging.producerId();
+        writeMarker(
+                new TransactionMarker(producerId, hanging.epoch(), false, 0, false, -1, hanging.txnFirstOffset()),
+                partition.owner().nowNanos(),
+                unawaited -> {});
+        boolean staged = openFirstOffset(producerId) < 0;
+        if (!staged) {
+            append.reject(ErrorCode.NOT_ENOUGH_REPLICAS, "cannot abort the producer's hanging transaction yet");
+        }
+        return staged;
+    }
+
     /** See {@link PartitionTransactions#writeMarker}. */
     void writeMarker(TransactionMarker marker, long deadlineNanos, Consumer<ErrorCode> completion) {
         long producerId = marker.producerId();
         ActiveProducer producer = log.activeProducer(producerId);
         long firstOffset = producer == null ? -1 : producer.txnFirstOffset();
-        if (isObsolete(marker, firstOffset)) {
+        if (isObsolete(marker, firstOffset) || hasAppendedSince(marker, producer)) {
             completion.accept(ErrorCode.NONE);
             return;
         }
@@ -63,7 +88,10 @@ final class LeaderTransactions {
             completion.accept(ErrorCode.INVALID_PRODUCER_EPOCH);
             return;
         }
-        ByteBuf batch = new EndTransactionMarker(marker.commit(), marker.coordinatorEpoch())
+        int coordinatorEpoch = marker.isRepair() && producer != null
+                ? Math.max(0, producer.coordinatorEpoch())
+                : marker.coordinatorEpoch();
+        ByteBuf batch = new EndTransactionMarker(marker.commit(), coordinatorEpoch)
                 .toBatch(
                         producerId,
                         marker.producerEpoch(),
@@ -79,11 +107,20 @@ final class LeaderTransactions {
         verifications.onMarker(producerId);
         if (partition.stageNow(append)) {
             unwritten.add(producerId);
+            if (marker.isRepair()) {
+                partition.metrics().recordRepair(marker.commit());
+            }
         }
     }
 
+    private static boolean hasAppendedSince(TransactionMarker marker, @Nullable ActiveProducer producer) {
+        return marker.onlyIfLastSequence() >= 0
+                && producer != null
+                && producer.lastSequence() != marker.onlyIfLastSequence();
+    }
+
     private boolean isObsolete(TransactionMarker marker, long openFirstOffset) {
-        if (marker.onlyIfFirstOffset() >= 0 && marker.onlyIfFirstOffset() != openFirstOffset) {
+        if (marker.isRepair() && marker.onlyIfFirstOffset() != openFirstOffset) {
             return true;
         }
         Verified current = verified(marker.producerId(), openFirstOffset);

@@ -118,12 +118,22 @@ final class PendingVerifications {
             return;
         } else if (held.voided) {
             rejectProducer(held, RETRY, "transaction markers of the producer arrived during each verification");
+        } else if (isFromFencedCoordinator(held.producerId, result)) {
+            rejectProducer(held, RETRY, "the transaction coordinator that verified the batch has been replaced");
         } else if (skipsFirstSequence(first)) {
             rejectProducer(held, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, "a transaction must begin with sequence 0");
         } else {
             onVerified.accept(takeFirst(held), result.transactionNumber());
         }
         resume(held, first.connection());
+    }
+
+    /** Such a coordinator responds from memory, and does not know that its successor has ended the transaction. */
+    private boolean isFromFencedCoordinator(long producerId, TransactionVerifier.Result result) {
+        ActiveProducer producer = log.activeProducer(producerId);
+        return producer != null
+                && result.coordinatorEpoch() >= 0
+                && result.coordinatorEpoch() < producer.coordinatorEpoch();
     }
 
     /** With an epoch per transaction, not even a producer that the log does not know may begin in the middle. */

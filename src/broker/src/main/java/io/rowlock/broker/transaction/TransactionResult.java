@@ -5,14 +5,14 @@ import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.transaction.state.Transition;
 import io.rowlock.protocol.ErrorCode;
 
-/** The response to a command, with the producer id, epoch and transaction number that are current after it. */
-public record TransactionResult(ErrorCode error, long producerId, short epoch, long number) {
+/** The response to a command, with the producer id, epoch, transaction number and coordinator epoch that are current after it. */
+public record TransactionResult(ErrorCode error, long producerId, short epoch, long number, int coordinatorEpoch) {
 
     public static TransactionResult failure(ErrorCode error) {
-        return new TransactionResult(error, ProducerEpochs.NO_PRODUCER_ID, ProducerEpochs.NO_EPOCH, -1);
+        return new TransactionResult(error, ProducerEpochs.NO_PRODUCER_ID, ProducerEpochs.NO_EPOCH, -1, -1);
     }
 
-    static TransactionResult of(Transition transition) {
+    static TransactionResult of(Transition transition, long slotEpoch) {
         TransactionSnapshot state = transition.state();
         return transition.error() != ErrorCode.NONE || state == null
                 ? failure(transition.error())
@@ -20,6 +20,7 @@ public record TransactionResult(ErrorCode error, long producerId, short epoch, l
                         ErrorCode.NONE,
                         state.producer().producerId(),
                         state.producer().epoch(),
-                        state.number());
+                        state.number(),
+                        state.coordinatorEpoch(slotEpoch));
     }
 }

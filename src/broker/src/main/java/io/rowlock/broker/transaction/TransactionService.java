@@ -15,6 +15,7 @@ import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.transaction.peer.LeaderMarkers;
 import io.rowlock.broker.transaction.peer.MarkerSender;
 import io.rowlock.broker.transaction.peer.TransactionCalls;
+import io.rowlock.broker.transaction.repair.TransactionRepair;
 import io.rowlock.broker.transaction.state.TransactionCommand;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
@@ -41,6 +42,7 @@ public final class TransactionService implements TransactionCommands, Transactio
      * @param owners one for each shard
      * @param producerIds allocates an unused producer id
      * @param catchUp completes when the image has every change that was committed before the call
+     * @param scans runs passes over all partitions
      */
     public record Dependencies(
             int nodeId,
@@ -51,11 +53,12 @@ public final class TransactionService implements TransactionCommands, Transactio
             List<OwnerExecutor> owners,
             Supplier<CompletionStage<Long>> producerIds,
             Supplier<MetadataImage> image,
-            Supplier<CompletionStage<?>> catchUp) {}
+            Supplier<CompletionStage<?>> catchUp,
+            Executor scans) {}
 
     private final GroupCoordinator groups;
     private final Supplier<MetadataImage> image;
-    private final LeaderMarkers leader;
+    private final TransactionRepair repair;
     private final TransactionCalls calls;
     private final TransactionCoordinator coordinator;
 
@@ -64,9 +67,15 @@ public final class TransactionService implements TransactionCommands, Transactio
             TransactionSettings settings, Dependencies node, Clock clock, Scheduler scheduler, RandomSource random) {
         this.groups = node.groups();
         this.image = node.image();
-        this.leader = new LeaderMarkers(node.partitions(), node.store());
+        this.repair =
+                new TransactionRepair(node.partitions(), node.store().transactions(), node.scans(), clock, scheduler);
         this.calls = new TransactionCalls(
-                node.nodeId(), node.peers(), this::submitHere, leader, scheduler, random.nextLong());
+                node.nodeId(),
+                node.peers(),
+                this::submitHere,
+                new LeaderMarkers(node.partitions()),
+                scheduler,
+                random.nextLong());
         this.coordinator = new TransactionCoordinator(
                 settings,
                 node.store(),
@@ -86,8 +95,8 @@ public final class TransactionService implements TransactionCommands, Transactio
         return coordinator;
     }
 
-    public LeaderMarkers leader() {
-        return leader;
+    public TransactionRepair repair() {
+        return repair;
     }
 
     @Override
@@ -106,7 +115,7 @@ public final class TransactionService implements TransactionCommands, Transactio
                 transactionalId,
                 command,
                 Runnable::run,
-                result -> done.complete(new Result(result.error(), result.number())));
+                result -> done.complete(new Result(result.error(), result.number(), result.coordinatorEpoch())));
         return done;
     }
 

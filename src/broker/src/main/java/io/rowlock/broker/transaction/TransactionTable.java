@@ -81,14 +81,15 @@ final class TransactionTable {
         }
         TransactionEntry entry = entries.get(id);
         TransactionSnapshot before = entry == null ? null : entry.current;
+        long slotEpoch = slotEpoch(GroupSlots.of(id));
         Transition transition = new TransactionMachine(
-                        shared.settings(), shared.clock().wallMillis(), slotEpoch(GroupSlots.of(id)), newProducerId)
+                        shared.settings(), shared.clock().wallMillis(), slotEpoch, newProducerId)
                 .apply(id, before, request.command());
         TransactionSnapshot after = transition.state();
         if (transition.action() == Transition.Action.ALLOCATE_PRODUCER_ID) {
             applyWithNewProducerId(request);
         } else if (after == null) {
-            request.respond(TransactionResult.of(transition));
+            request.respond(TransactionResult.of(transition, slotEpoch));
         } else if (!shared.quota().admits(before, after)) {
             request.respond(TransactionResult.failure(ErrorCode.POLICY_VIOLATION));
         } else {
@@ -97,7 +98,7 @@ final class TransactionTable {
                 change(target, after);
             }
             target.waiters.add(new TransactionEntry.Waiter(
-                    request, transition.action(), TransactionResult.of(transition), target.version));
+                    request, transition.action(), TransactionResult.of(transition, slotEpoch), target.version));
             advance(target);
         }
     }

@@ -262,8 +262,8 @@ final class FaultyGroupStore implements GroupStore {
             }
 
             @Override
-            public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
-                return through(control, "find transactions", () -> real.findByProducerId(producerId));
+            public CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds) {
+                return through(control, "find transactions", () -> real.findByProducerIds(producerIds));
             }
 
             @Override

@@ -129,7 +129,7 @@ class PartitionTransactionsTest {
         long since = sim.clock.monotonicNanos();
         begin(0, 1, 2);
         assertThat(write(abort(0, 1))).isEqualTo(ErrorCode.NONE);
-        assertThat(open()).containsExactly(new OpenTransaction(PRODUCER, (short) 0, 2, since));
+        assertThat(open()).containsExactly(new OpenTransaction(PRODUCER, (short) 0, 2, 1, since));
 
         sim.assign(topic("t", 1, 1));
         assertThat(done(partition.transactions().writeMarker(abort(0, 1), 0, LIMIT)))
@@ -169,6 +169,40 @@ class PartitionTransactionsTest {
         assertThat(write(new TransactionMarker(PRODUCER, (short) 0, false, 0, false, -1, 0)))
                 .isEqualTo(ErrorCode.NONE);
         assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aRepairMarkerSparesLaterBatchesAndFencesNoCoordinator() {
+        write(new TransactionMarker(PRODUCER, (short) 0, false, 5, false, -1, -1));
+        begin(0, 0, 1);
+        TransactionMarker outdated = TransactionMarker.abortOf(open().get(0), 0);
+        done(produce(0, 1));
+        write(outdated);
+        assertThat(open()).hasSize(1);
+        assertThat(write(TransactionMarker.abortOf(open().get(0), 1))).isEqualTo(ErrorCode.NONE);
+        assertThat(open()).isEmpty();
+        assertThat(done(partition.activeProducers()).get(0).coordinatorEpoch()).isEqualTo(5);
+    }
+
+    @Test
+    void aFencedCoordinatorCannotReopenATransaction() {
+        write(new TransactionMarker(PRODUCER, (short) 0, false, 5, false, 1, -1));
+        CompletableFuture<AppendOutcome> late = produce(0, 0);
+        verifications.remove().complete(new TransactionVerifier.Result(ErrorCode.NONE, 1, 4));
+        assertThat(done(late).error()).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void theNextEpochDoesNotCommitAHangingBatch() throws IOException {
+        begin(0, 0, 1);
+        begin(1, 0, 2);
+        write(new TransactionMarker(PRODUCER, (short) 2, true, 0, true, 2, -1));
+        ReadResult.FetchSlice slice =
+                (ReadResult.FetchSlice) partition.view().leaderLog().readCommitted(0, 4, 1000, true);
+        slice.records().release();
+        assertThat(slice.aborted()).containsExactly(new AbortedTransaction(PRODUCER, 0, 1, 2));
+        assertThat(partition.view().lastStableOffset()).isEqualTo(4);
     }
 
     @Test

@@ -86,8 +86,8 @@ record SimGroupStore(GroupStore store, SimStoreConnection line) implements Group
             }
 
             @Override
-            public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
-                return line.call(() -> real.findByProducerId(producerId));
+            public CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds) {
+                return line.call(() -> real.findByProducerIds(producerIds));
             }
 
             @Override

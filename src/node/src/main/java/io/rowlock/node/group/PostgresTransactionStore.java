@@ -25,8 +25,8 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
     }
 
     @Override
-    public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
-        return others.call(() -> statement(connection -> TransactionRows.findByProducerId(connection, producerId)));
+    public CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds) {
+        return others.call(() -> statement(connection -> TransactionRows.findByProducerIds(connection, producerIds)));
     }
 
     @Override

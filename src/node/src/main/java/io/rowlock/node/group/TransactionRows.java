@@ -81,14 +81,18 @@ final class TransactionRows {
         return found;
     }
 
-    static List<TransactionSnapshot> findByProducerId(Connection connection, long producerId) throws SQLException {
-        return select(connection, "? IN (producer_id, last_producer_id)", producerId);
+    static List<TransactionSnapshot> findByProducerIds(Connection connection, Set<Long> producerIds)
+            throws SQLException {
+        long[] ids = UnnestColumns.longs(producerIds, Long::longValue);
+        return select(connection, "producer_id = ANY (?) OR last_producer_id = ANY (?)", ids, ids);
     }
 
-    private static List<TransactionSnapshot> select(Connection connection, String condition, long value)
+    private static List<TransactionSnapshot> select(Connection connection, String condition, Object... values)
             throws SQLException {
         try (PreparedStatement select = connection.prepareStatement(SELECT + condition)) {
-            select.setLong(1, value);
+            for (int i = 0; i < values.length; i++) {
+                select.setObject(i + 1, values[i]);
+            }
             List<TransactionSnapshot> found = new ArrayList<>();
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {

@@ -49,7 +49,9 @@ final class ProduceVerifier {
                         .thenApply(result -> {
                             running.decrementAndGet();
                             return new TransactionVerifier.Result(
-                                    translate(result.error(), version), result.transactionNumber());
+                                    translate(result.error(), version),
+                                    result.transactionNumber(),
+                                    result.coordinatorEpoch());
                         });
             }
         };

@@ -39,7 +39,7 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                     .next()
                     .whenComplete((id, failure) -> respond.accept(
                             failure == null
-                                    ? new TransactionResult(ErrorCode.NONE, id, (short) 0, -1)
+                                    ? new TransactionResult(ErrorCode.NONE, id, (short) 0, -1, -1)
                                     : TransactionResult.failure(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
         } else if (transactionalId.isEmpty()
                 || (request.producerId() == ProducerEpochs.NO_PRODUCER_ID)

@@ -55,7 +55,7 @@ public record TransactionApis(
         apis.serve(
                 ApiKey.WRITE_TXN_MARKERS,
                 AuthorizationRule.inHandler(),
-                new WriteTxnMarkersHandler(transactions.leader(), image),
+                new WriteTxnMarkersHandler(transactions.repair(), image),
                 clients);
         apis.serve(
                 ApiKey.DESCRIBE_TRANSACTIONS,

@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.security.acl.Access;
 import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.transaction.TransactionService;
-import io.rowlock.broker.transaction.peer.LeaderMarkers;
+import io.rowlock.broker.transaction.repair.TransactionRepair;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.WriteTxnMarkersRequest;
 import io.rowlock.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * Handles WriteTxnMarkers, versions 1 and 2, with its authorization, for tools that abort hanging transactions. Only
  * coordinators commit, so a commit marker fails with INVALID_REQUEST. The coordinator epoch of the request is ignored.
  */
-record WriteTxnMarkersHandler(LeaderMarkers leader, Supplier<MetadataImage> image)
+record WriteTxnMarkersHandler(TransactionRepair repair, Supplier<MetadataImage> image)
         implements ApiHandler<WriteTxnMarkersRequest, WriteTxnMarkersResponse> {
 
     @Override
@@ -82,7 +82,7 @@ record WriteTxnMarkersHandler(LeaderMarkers leader, Supplier<MetadataImage> imag
         } else if (topic == null || topic.partition(index) == null) {
             error = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         } else {
-            return leader.abortHanging(new PartitionId(topic.id(), index), marker.producerId(), marker.producerEpoch());
+            return repair.abortHanging(new PartitionId(topic.id(), index), marker.producerId(), marker.producerEpoch());
         }
         return CompletableFuture.completedFuture(error);
     }

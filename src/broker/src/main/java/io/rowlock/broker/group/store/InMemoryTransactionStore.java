@@ -29,9 +29,9 @@ final class InMemoryTransactionStore implements TransactionStore {
     }
 
     @Override
-    public CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId) {
-        return select(each ->
-                each.producer().producerId() == producerId || each.producer().lastProducerId() == producerId);
+    public CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds) {
+        return select(each -> producerIds.contains(each.producer().producerId())
+                || producerIds.contains(each.producer().lastProducerId()));
     }
 
     private CompletionStage<List<TransactionSnapshot>> select(Predicate<TransactionSnapshot> wanted) {

@@ -15,8 +15,8 @@ public interface TransactionStore {
     /** Loads all transactional ids of the slots. */
     CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots);
 
-    /** Returns the ids whose current or last producer id is {@code producerId}, whichever node coordinates them. */
-    CompletionStage<List<TransactionSnapshot>> findByProducerId(long producerId);
+    /** Returns the ids whose current or last producer id is among these, whichever node coordinates them. */
+    CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds);
 
     /**
      * Inserts, replaces or deletes each id. The list must not contain an id twice. A decision takes effect on the

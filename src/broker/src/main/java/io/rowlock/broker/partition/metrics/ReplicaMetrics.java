@@ -17,6 +17,8 @@ public final class ReplicaMetrics {
     private final LongAdder isrShrinks = new LongAdder();
     private final LongAdder replicatedIn = new LongAdder();
     private final LongAdder replicatedOut = new LongAdder();
+    private final LongAdder repairCommits = new LongAdder();
+    private final LongAdder repairAborts = new LongAdder();
 
     /** The duration of a log sync, until the owner has processed its result. */
     public void recordSync(long tookNanos) {
@@ -62,6 +64,11 @@ public final class ReplicaMetrics {
         replicatedOut.add(bytes);
     }
 
+    /** Counts a transaction marker that the leader wrote without a coordinator. */
+    public void recordRepair(boolean commit) {
+        (commit ? repairCommits : repairAborts).increment();
+    }
+
     public void read(MetricSink sink) {
         sink.histogram(BrokerMetrics.SYNCS, syncs);
         sink.histogram(BrokerMetrics.PRODUCE_TIMES, queue, "queue");
@@ -72,5 +79,7 @@ public final class ReplicaMetrics {
         sink.value(BrokerMetrics.ISR_CHANGES, isrShrinks.sum(), "shrink");
         sink.value(BrokerMetrics.REPLICATION_IN, replicatedIn.sum());
         sink.value(BrokerMetrics.REPLICATION_OUT, replicatedOut.sum());
+        sink.value(BrokerMetrics.TRANSACTION_REPAIRS, repairCommits.sum(), "commit");
+        sink.value(BrokerMetrics.TRANSACTION_REPAIRS, repairAborts.sum(), "abort");
     }
 }

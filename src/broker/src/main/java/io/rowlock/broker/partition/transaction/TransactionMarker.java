@@ -8,6 +8,7 @@ package io.rowlock.broker.partition.transaction;
  *     leader ignores the marker if it has verified a later transaction of this producer
  * @param onlyIfFirstOffset the leader ignores the marker unless the producer's open transaction begins at this offset;
  *     -1 for no such condition
+ * @param onlyIfLastSequence the leader ignores the marker if the producer has appended after this sequence; -1 for no such condition
  */
 public record TransactionMarker(
         long producerId,
@@ -16,4 +17,36 @@ public record TransactionMarker(
         int coordinatorEpoch,
         boolean epochBumped,
         long transactionNumber,
-        long onlyIfFirstOffset) {}
+        long onlyIfFirstOffset,
+        int onlyIfLastSequence) {
+
+    public TransactionMarker(
+            long producerId,
+            short producerEpoch,
+            boolean commit,
+            int coordinatorEpoch,
+            boolean epochBumped,
+            long transactionNumber,
+            long onlyIfFirstOffset) {
+        this(
+                producerId,
+                producerEpoch,
+                commit,
+                coordinatorEpoch,
+                epochBumped,
+                transactionNumber,
+                onlyIfFirstOffset,
+                -1);
+    }
+
+    /** Aborts exactly this transaction, without a coordinator. */
+    public static TransactionMarker abortOf(OpenTransaction open, int onlyIfLastSequence) {
+        return new TransactionMarker(
+                open.producerId(), open.producerEpoch(), false, 0, false, -1, open.firstOffset(), onlyIfLastSequence);
+    }
+
+    /** Whether a leader issued the marker. It then repeats the log's coordinator epoch, so that it fences no coordinator. */
+    public boolean isRepair() {
+        return onlyIfFirstOffset >= 0;
+    }
+}

@@ -12,8 +12,14 @@ public interface TransactionVerifier {
      * The coordinator's response.
      *
      * @param transactionNumber see {@link TransactionMarker#transactionNumber}
+     * @param coordinatorEpoch the epoch that this coordinator's markers would carry, or -1
      */
-    record Result(ErrorCode error, long transactionNumber) {}
+    record Result(ErrorCode error, long transactionNumber, int coordinatorEpoch) {
+
+        public Result(ErrorCode error, long transactionNumber) {
+            this(error, transactionNumber, -1);
+        }
+    }
 
     /**
      * Completes normally within a bounded time, on any thread.

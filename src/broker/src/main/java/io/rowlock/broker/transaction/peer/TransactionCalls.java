@@ -115,8 +115,7 @@ public final class TransactionCalls implements MarkerSender.Transport {
                 .setCommitted(marker.commit())
                 .setCoordinatorEpoch(marker.coordinatorEpoch())
                 .setEpochBumped(marker.epochBumped())
-                .setTransactionNumber(marker.transactionNumber())
-                .setOnlyIfFirstOffset(marker.onlyIfFirstOffset());
+                .setTransactionNumber(marker.transactionNumber());
         return call(MARKER_TIMEOUT, NO_LEADER, callId -> outbox(target).add(call.setCallId(callId)))
                 .thenApply(Result::error);
     }
@@ -145,7 +144,11 @@ public final class TransactionCalls implements MarkerSender.Transport {
         for (CallResult result : request.results()) {
             Pending call = pending.remove(result.callId());
             if (call != null) {
-                call.result().complete(new Result(ErrorCode.forCode(result.errorCode()), result.transactionNumber()));
+                call.result()
+                        .complete(new Result(
+                                ErrorCode.forCode(result.errorCode()),
+                                result.transactionNumber(),
+                                result.coordinatorEpoch()));
             }
         }
         int caller = request.nodeId();
@@ -159,7 +162,8 @@ public final class TransactionCalls implements MarkerSender.Transport {
                 .add(new CallResult()
                         .setCallId(callId)
                         .setErrorCode(result.error().code())
-                        .setTransactionNumber(result.transactionNumber())));
+                        .setTransactionNumber(result.transactionNumber())
+                        .setCoordinatorEpoch(result.coordinatorEpoch())));
     }
 
     private CompletionStage<Result> serve(VerifyCall call) {
@@ -181,7 +185,7 @@ public final class TransactionCalls implements MarkerSender.Transport {
                 call.coordinatorEpoch(),
                 call.epochBumped(),
                 call.transactionNumber(),
-                call.onlyIfFirstOffset());
+                -1);
         return leader.write(new PartitionId(call.topicId(), call.partitionIndex()), call.leaderEpoch(), marker)
                 .thenApply(error -> new Result(error, -1));
     }

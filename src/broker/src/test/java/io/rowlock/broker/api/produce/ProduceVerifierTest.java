@@ -30,10 +30,10 @@ class ProduceVerifierTest {
     void translatesErrorsForEachVersion(int version, ErrorCode fromCoordinator, ErrorCode forProducer) {
         ProduceVerifier verifier = new ProduceVerifier((id, producerId, epoch, partition, add) -> {
             assertThat(add).isEqualTo(version >= 12);
-            return CompletableFuture.completedFuture(new TransactionVerifier.Result(fromCoordinator, 4));
+            return CompletableFuture.completedFuture(new TransactionVerifier.Result(fromCoordinator, 4, 9));
         });
         assertThat(verifier.write("t", version).verify(1, (short) 0, PARTITION))
-                .isCompletedWithValue(new TransactionVerifier.Result(forProducer, 4));
+                .isCompletedWithValue(new TransactionVerifier.Result(forProducer, 4, 9));
     }
 
     @Test

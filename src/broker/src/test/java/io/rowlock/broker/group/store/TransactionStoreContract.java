@@ -98,8 +98,8 @@ public abstract class TransactionStoreContract {
         TransactionStore store = groups().transactions();
         Wait.result(store.write(held, List.of(odd)));
         assertThat(Wait.result(store.load(Set.of(GroupSlots.of("a\0b"))))).containsExactly(odd);
-        assertThat(Wait.result(store.findByProducerId(7))).containsExactly(odd);
-        assertThat(Wait.result(store.findByProducerId(8))).containsExactly(odd);
+        assertThat(Wait.result(store.findByProducerIds(Set.of(7L)))).containsExactly(odd);
+        assertThat(Wait.result(store.findByProducerIds(Set.of(8L, 9L)))).containsExactly(odd);
         Wait.result(store.write(held, List.of(odd.finished(TransactionState.DEAD, 13))));
         assertThat(Wait.result(store.load(held.keySet()))).isEmpty();
     }
@@ -163,7 +163,7 @@ public abstract class TransactionStoreContract {
         assertThat(add(offsets(1, 11)))
                 .isEqualTo(new TransactionStore.PendingResult(held.keySet(), Set.of(), Set.of(), Set.of()));
         assertThat(fetch()).containsExactly(-1L);
-        assertThat(Wait.result(groups().transactions().findByProducerId(1)))
+        assertThat(Wait.result(groups().transactions().findByProducerIds(Set.of(1L))))
                 .containsExactly(state(1, TransactionState.ONGOING));
     }
 
