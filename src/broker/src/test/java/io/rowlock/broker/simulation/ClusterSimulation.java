@@ -23,6 +23,7 @@ final class ClusterSimulation {
     private final SimCluster cluster;
     private final int minInSync;
     private final ClientWorkload clients;
+    private final TransactionWorkload transactions;
     /** The invariants. */
     private final List<Invariant> checks;
 
@@ -37,7 +38,8 @@ final class ClusterSimulation {
         this.minInSync = 1 + world.random.nextInt(2);
         this.cluster = new SimCluster(world, NODES);
         this.clients = new ClientWorkload(cluster);
-        this.checks = List.of(new ReplicaInvariants(cluster), clients);
+        this.transactions = new TransactionWorkload(cluster);
+        this.checks = List.of(new ReplicaInvariants(cluster), clients, transactions);
         this.faults = new Faults(cluster, kinds);
     }
 
@@ -46,6 +48,7 @@ final class ClusterSimulation {
         cluster.createTopic(minInSync);
         cluster.nodes.forEach(SimNode::start);
         clients.start();
+        transactions.start();
         faults.begin();
         step(FAULT_PHASE);
         faults.end();
@@ -54,6 +57,10 @@ final class ClusterSimulation {
         checks.forEach(check -> check.checkFinalState(topic));
         count(topic);
         return world.events;
+    }
+
+    boolean hasTransactions() {
+        return world.hasGroups;
     }
 
     long nowMillis() {
@@ -71,6 +78,7 @@ final class ClusterSimulation {
 
     private void heal() {
         clients.finish();
+        transactions.finish();
         Duration passed = Duration.ZERO;
         while (!isRight()) {
             if (passed.compareTo(CALM_MAX) > 0) {

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
  * unless {@code rowlock.simulation.seeds} sets their number or {@code rowlock.simulation.seed} the first one.
  */
 class ClusterSimulationTest {
-    private static final int SEEDS = Tier.choose(200, 2_000);
+    static final int DEFAULT_SEEDS = 200;
+
+    private static final int SEEDS = Tier.choose(DEFAULT_SEEDS, 2_000);
     /** The minimum count of each event per 1,000 clusters, so that the run proves something. */
     private static final Map<String, Integer> PER_THOUSAND_AT_LEAST = Map.ofEntries(
             Map.entry("elections", 3_000),
@@ -47,6 +49,21 @@ class ClusterSimulationTest {
             Map.entry("reassignments cancelled", 20),
             Map.entry("reassignments done", 200),
             Map.entry("offsets committed", 8_000),
+            Map.entry("V1 commits", 2_500),
+            Map.entry("V2 commits", 3_000),
+            Map.entry("V1 aborts", 800),
+            Map.entry("V2 aborts", 1_200),
+            Map.entry("transactions aborted with a write in flight", 700),
+            Map.entry("requests rejected after a transaction timeout", 400),
+            Map.entry("requests of zombies rejected", 600),
+            Map.entry("delayed requests of transactional clients", 2_500),
+            Map.entry("calls between nodes repeated", 2_500),
+            Map.entry("producer ids replaced", 50),
+            Map.entry("TXN_OFFSET_COMMIT: NONE", 4_000),
+            Map.entry("OFFSET_FETCH: UNSTABLE_OFFSET_COMMIT", 1_200),
+            Map.entry("committed records read", 30_000),
+            Map.entry("aborted records skipped", 12_000),
+            Map.entry("fetches limited by the last stable offset", 8_000),
             Map.entry("records acknowledged by all", 200_000),
             Map.entry("records read", 800_000));
 

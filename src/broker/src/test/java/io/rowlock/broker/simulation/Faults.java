@@ -25,6 +25,7 @@ final class Faults {
             new Fault.Kind("link cut one way", 500, 9, NetworkFaults::cutOneWay),
             new Fault.Kind("isolated node", 300, 10, NetworkFaults::isolate),
             new Fault.Kind("broken connection", 700, 8, NetworkFaults::breakConnection),
+            new Fault.Kind("repeated calls", 700, 3, RepeatedCalls::strike),
             new Fault.Kind("store away", 500, 9, StoreFaults::outage),
             new Fault.Kind("node cut from the store", 500, 9, StoreFaults::cutOff),
             new Fault.Kind("slow and lossy store", 500, 9, StoreFaults::degrade),

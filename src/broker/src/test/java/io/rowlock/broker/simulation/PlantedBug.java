@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Deliberate replication bugs, each as a source change with the simulation that has to find it. */
+/** Deliberate replication and transaction bugs, each as a source change with the simulation that has to find it. */
 @SuppressWarnings("ImmutableEnumChecker") // the list is a copy that nothing changes
 enum PlantedBug {
     REMOVAL_COUNTS_BEFORE_IT_IS_CONFIRMED(
@@ -76,7 +76,44 @@ enum PlantedBug {
                     "partition.PartitionAppend",
                     "assign(original.baseOffset(), original.lastOffset(), original.logAppendTime());",
                     "assign(original.baseOffset(), original.lastOffset(), original.logAppendTime());"
-                            + " releaseRecords(); acknowledge(0); return false;"));
+                            + " releaseRecords(); acknowledge(0); return false;")),
+    /** The coordinator does not retry a marker that met a former leader. */
+    MARKER_IS_LOST(
+            SeededTransactions.class,
+            43,
+            new Change(
+                    "transaction.peer.MarkerSender",
+                    "error == ErrorCode.NONE || error == ErrorCode.INVALID_PRODUCER_EPOCH",
+                    "error == ErrorCode.NONE || error == ErrorCode.INVALID_PRODUCER_EPOCH"
+                            + " || error == ErrorCode.NOT_LEADER_OR_FOLLOWER")),
+    LATE_WRITE_AFTER_AN_ABORT(
+            SeededTransactions.class,
+            1,
+            new Change(
+                    "transaction.state.TransactionMachine",
+                    "included ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE",
+                    "ErrorCode.NONE")),
+    STALE_COORDINATOR_WRITES(
+            SeededTransactions.class,
+            12,
+            new Change(
+                    "group.store.InMemoryTransactionStore",
+                    "Set<Integer> lost = groups.lost(held);",
+                    "Set<Integer> lost = Set.of();")),
+    ABORT_COMMITS_OFFSETS(
+            SeededTransactions.class,
+            1,
+            new Change(
+                    "group.store.InMemoryTransactionStore",
+                    "decided.state().isCommit() && !offset.superseded()",
+                    "!offset.superseded()")),
+    DELAYED_V1_MARKER_ENDS_THE_NEXT_TRANSACTION(
+            SeededTransactions.class,
+            21,
+            new Change(
+                    "partition.LeaderTransactions",
+                    "marker.transactionNumber() < current.transactionNumber()",
+                    "false"));
 
     private static final int REPLICAS_SEEDS_MAX = 900;
     private static final int CLUSTER_SEEDS_MAX = 600;
@@ -99,6 +136,9 @@ enum PlantedBug {
 
     /** The number of seeds to try, because unrelated changes can alter the history of the first one. */
     int seedsMax() {
+        if (simulation == SeededTransactions.class) {
+            return ClusterSimulationTest.DEFAULT_SEEDS - (int) firstSeed;
+        }
         return simulation == SeededReplicas.class ? REPLICAS_SEEDS_MAX : CLUSTER_SEEDS_MAX;
     }
 

@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
@@ -31,18 +32,27 @@ final class Records {
         }
     }
 
-    /** Each record's offset and value. */
+    /** Each record's offset and value. A transaction marker has the value {@code marker-<offset>}. */
     static void forEach(ByteBuf bytes, BiConsumer<Long, String> action) {
-        forEachBatch(bytes, batch -> {
-            try (RecordReader reader = RecordReader.open(batch, PLAIN_BYTES_MAX)) {
-                while (reader.next()) {
-                    action.accept(
-                            reader.offset(),
-                            Objects.requireNonNull(reader.value()).toString(StandardCharsets.UTF_8));
-                }
-            } catch (InvalidRecordsException e) {
-                throw new AssertionError(e);
+        forEachBatch(bytes, batch -> forEach(batch, action));
+    }
+
+    static void forEach(RecordBatch batch, BiConsumer<Long, String> action) {
+        if (batch.isControl()) {
+            action.accept(batch.baseOffset(), "marker-" + batch.baseOffset());
+            return;
+        }
+        try (RecordReader reader = RecordReader.open(batch, PLAIN_BYTES_MAX)) {
+            while (reader.next()) {
+                action.accept(
+                        reader.offset(), Objects.requireNonNull(reader.value()).toString(StandardCharsets.UTF_8));
             }
-        });
+        } catch (InvalidRecordsException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    static boolean isCommit(RecordBatch marker) {
+        return Objects.requireNonNull(EndTransactionMarker.of(marker)).commit();
     }
 }

@@ -35,16 +35,19 @@ final class ServedConnection implements SimServer.Session {
     private final ApiTable apis;
     private final ListenerKind kind;
     private final SimServer.Peer peer;
+    private final RepeatedCalls repeatedCalls;
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private final Map<Class<?>, Object> attachments = new HashMap<>();
     private final List<Runnable> closeActions = new ArrayList<>();
     private boolean closed;
 
-    ServedConnection(SimProcess process, ApiTable apis, ListenerKind kind, SimServer.Peer peer) {
+    ServedConnection(
+            SimProcess process, ApiTable apis, ListenerKind kind, SimServer.Peer peer, RepeatedCalls repeatedCalls) {
         this.process = process;
         this.apis = apis;
         this.kind = kind;
         this.peer = peer;
+        this.repeatedCalls = repeatedCalls;
     }
 
     @Override
@@ -61,6 +64,7 @@ final class ServedConnection implements SimServer.Session {
         Request request = new Request(api, header);
         requests.add(request);
         api.handler().handle(request, body, request::answer);
+        repeatedCalls.onRequest(process, api.key(), () -> api.handler().handle(request, body, ignored -> {}));
     }
 
     @Override

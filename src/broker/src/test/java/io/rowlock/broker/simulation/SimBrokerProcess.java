@@ -201,7 +201,11 @@ final class SimBrokerProcess {
 
     private void listen(int port, ListenerKind kind) {
         var apis = BrokerAccess.apis(broker);
-        world.network.listen(node.machine(), port, process, peer -> new ServedConnection(process, apis, kind, peer));
+        world.network.listen(
+                node.machine(),
+                port,
+                process,
+                peer -> new ServedConnection(process, apis, kind, peer, world.repeatedCalls));
     }
 
     /** Runs a controlled shutdown, and calls {@code ended} when the process may exit. */

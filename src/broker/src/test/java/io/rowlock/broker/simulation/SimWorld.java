@@ -29,6 +29,7 @@ final class SimWorld {
     final SimNetwork network;
     final InMemoryMetadataStore store;
     final InMemoryGroupStore groupStore;
+    final RepeatedCalls repeatedCalls = new RepeatedCalls();
     final StoreConditions conditions = new StoreConditions();
     final EventCounts events = new EventCounts();
 
@@ -36,7 +37,7 @@ final class SimWorld {
     final List<SimOutbox> outboxes = new ArrayList<>();
 
     final Map<String, String> settings;
-    /** Whether the cluster has groups, which cost each node several store calls per second. */
+    /** Whether the cluster has groups and transactions, which cost each node several store calls per second. */
     final boolean hasGroups;
 
     private final long seed;
