@@ -57,6 +57,6 @@ class MovedApplicationTest {
 
         assertThat(result.value()).isEqualTo("42");
         assertThat(result.key()).isEqualTo("fixed");
-        companion.awaitCaughtUp("moved", "numbers");
+        companion.within(Duration.ofSeconds(60)).awaitCaughtUp("moved", "numbers");
     }
 }

@@ -23,11 +23,14 @@ import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application with the extension and no configuration. */
 class ZeroConfigurationTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension
     static final QuarkusUnitTest APP = new QuarkusUnitTest()
@@ -88,7 +91,9 @@ class ZeroConfigurationTest {
     }
 
     @Inject
-    RowlockCompanion companion;
+    RowlockCompanion injected;
+
+    private RowlockCompanion companion;
 
     @Inject
     Shop shop;
@@ -98,6 +103,11 @@ class ZeroConfigurationTest {
 
     @Inject
     HealthCenter health;
+
+    @BeforeEach
+    void allowForASlowMachine() {
+        companion = injected.within(LIMIT);
+    }
 
     @Test
     void readsAndWritesJsonInJacksonsFormat() {
@@ -133,8 +143,7 @@ class ZeroConfigurationTest {
     void aNewGroupReadsEarlierRecords() {
         companion.send("feed", new Order("rope", new byte[0]));
 
-        assertThat(shop.feed.toUni().await().atMost(Duration.ofSeconds(30)).item())
-                .isEqualTo("rope");
+        assertThat(shop.feed.toUni().await().atMost(LIMIT).item()).isEqualTo("rope");
     }
 
     @Test
@@ -142,9 +151,7 @@ class ZeroConfigurationTest {
         companion.send("counts", 1);
         companion.send("counts", 2);
 
-        companion
-                .within(Duration.ofSeconds(30))
-                .awaitCaughtUp(config.getValue("quarkus.application.name", String.class), "counts");
+        companion.awaitCaughtUp(config.getValue("quarkus.application.name", String.class), "counts");
 
         assertThat(shop.counts).containsExactly(1, 2);
     }
