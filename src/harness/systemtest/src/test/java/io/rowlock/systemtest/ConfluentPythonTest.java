@@ -1,7 +1,6 @@
 package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ServerProcess;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Proves(
         client = "confluent-kafka for Python",
         version = "1.7.0 with librdkafka 2.0.2",
-        what = "producers (idempotent ones too), consumers, groups, administration")
+        what = "producers (idempotent ones too), consumers, groups, transactions, administration")
 class ConfluentPythonTest {
     /** The one of Debian 12. */
     static final String CLIENT = "confluent-kafka for Python 1.7.0 with librdkafka 2.0.2";
@@ -74,10 +73,10 @@ class ConfluentPythonTest {
         passes("clients.py", scenario, server);
     }
 
+    @Execution(ExecutionMode.CONCURRENT)
     @Test
-    void transactionsAreRejectedAtOnce(ServerProcess server) {
-        assumeTrue(Target.current() == Target.ROWLOCK);
-        passes("clients.py", "transactions_are_refused_at_once", server);
+    void transactions(ServerProcess server) {
+        passes("transactions.py", "transactions", server);
     }
 
     private static void passes(String script, String scenario, ServerProcess server) {

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -14,7 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Proves(client = "kafkajs", version = "2.2.4", what = "producer with its codecs, consumer, groups, administration")
+@Proves(
+        client = "kafkajs",
+        version = "2.2.4",
+        what = "producer with its codecs, consumer, groups, transactions, administration")
 class KafkaJsTest {
     /** As in the lock file. */
     static final String CLIENT = "kafkajs";
@@ -49,5 +53,11 @@ class KafkaJsTest {
             })
     void producersAndAdministration(String scenario, ServerProcess server) {
         client.passes("clients.js", scenario, server);
+    }
+
+    @Execution(ExecutionMode.CONCURRENT)
+    @Test
+    void transactions(ServerProcess server) {
+        client.passes("transactions.js", "transactions", server);
     }
 }

@@ -17,7 +17,7 @@ class ScriptLintTest {
     private static final Path SOURCES = ProjectLayout.root().resolve("src/harness/systemtest/src/test");
 
     @ParameterizedTest
-    @ValueSource(strings = "python/secured.py")
+    @ValueSource(strings = {"python/secured.py", "python/transactions.py"})
     void ruffAccepts(String script) {
         RequiredTool.isThere(RequiredTool.isOnPath("ruff"), "ruff", "conda-forge or PyPI: ruff");
         String file = SOURCES.resolve(script).toString();
@@ -34,6 +34,7 @@ class ScriptLintTest {
     @ValueSource(
             strings = {
                 "javascript/kafkajs/secured.js",
+                "javascript/kafkajs/transactions.js",
                 "javascript/eslint/eslint.config.js",
                 "javascript/eslint/browser.config.js"
             })
