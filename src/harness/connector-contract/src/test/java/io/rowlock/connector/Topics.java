@@ -38,7 +38,16 @@ final class Topics {
     private final Map<String, Object> config;
 
     Topics(EmbeddedBroker broker) {
-        config = Map.of("bootstrap.servers", broker.bootstrapServers());
+        this(Map.of("bootstrap.servers", broker.bootstrapServers()));
+    }
+
+    private Topics(Map<String, Object> config) {
+        this.config = config;
+    }
+
+    /** Reads only the records of committed transactions. */
+    static Topics readCommitted(EmbeddedBroker broker) {
+        return new Topics(Map.of("bootstrap.servers", broker.bootstrapServers(), "isolation.level", "read_committed"));
     }
 
     static @Nullable String text(byte @Nullable [] bytes) {
