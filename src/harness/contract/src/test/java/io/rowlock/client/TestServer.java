@@ -1,7 +1,7 @@
 package io.rowlock.client;
 
 import io.rowlock.embedded.EmbeddedBroker;
-import io.rowlock.systemtest.process.KafkaProcess;
+import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ interface TestServer extends AutoCloseable {
         };
     }
 
-    /** Starts Apache Kafka. A restart kills its process. */
+    /** Starts Apache Kafka. */
     static TestServer kafka() {
         Map<String, String> settings = Map.of(
                 "group.initial.rebalance.delay.ms",
@@ -61,23 +61,27 @@ interface TestServer extends AutoCloseable {
                 "-1",
                 "transaction.state.log.num.partitions",
                 "1");
-        KafkaProcess kafka = TestServers.kafka("contract", settings);
-        kafka.start();
+        return process(TestServers.kafka("contract", settings));
+    }
+
+    /** Starts a broker process. A restart kills it. */
+    static TestServer process(ServerProcess broker) {
+        broker.start();
         return new TestServer() {
             @Override
             public String bootstrap() {
-                return kafka.bootstrap();
+                return broker.bootstrap();
             }
 
             @Override
             public void restart() {
-                kafka.kill();
-                kafka.start();
+                broker.kill();
+                broker.start();
             }
 
             @Override
             public void close() {
-                kafka.close();
+                broker.close();
             }
         };
     }

@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.junit.jupiter.api.Test;
 
 /** The behaviour of the transactional producer, and of consumers of its records, on any broker. */
@@ -20,6 +23,24 @@ abstract class TransactionContract extends BrokerContract {
 
     private static final ConsumerConfig COMMITTED =
             ConsumerConfig.defaults().withIsolationLevel(IsolationLevel.READ_COMMITTED);
+
+    /** Sets {@code transaction.version} to 1, and returns the server. */
+    static TestServer withProtocolV1(TestServer server, FeatureUpdate.UpgradeType change) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrap()))) {
+            FeatureUpdate update = new FeatureUpdate((short) 1, change);
+            admin.updateFeatures(Map.of("transaction.version", update), new UpdateFeaturesOptions())
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+            Wait.until(
+                    "the broker has the level",
+                    () -> admin.describeFeatures().featureMetadata().get().finalizedFeatures().entrySet().stream()
+                            .anyMatch(feature -> feature.getKey().equals("transaction.version")
+                                    && feature.getValue().maxVersionLevel() == 1));
+        }
+        return server;
+    }
 
     private TransactionalProducer producer() {
         return client.transactionalProducer(ProducerConfig.defaults(), TransactionConfig.of(topic));
@@ -38,7 +59,7 @@ abstract class TransactionContract extends BrokerContract {
     }
 
     /** Returns a partition's committed values, up to and without a last one that this method commits. */
-    private List<String> committedValues(int partition) {
+    final List<String> committedValues(int partition) {
         TransactionalProducer last =
                 client.transactionalProducer(ProducerConfig.defaults(), TransactionConfig.of(topic + "-end"));
         await(last.withTransaction(tx -> tx.send(record(partition, "end"))));
