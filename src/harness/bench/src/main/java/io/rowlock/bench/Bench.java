@@ -11,6 +11,7 @@ import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
 import io.rowlock.bench.sync.SyncBenchmark;
+import io.rowlock.bench.transaction.TransactionBenchmark;
 import java.io.IOException;
 import java.util.Arrays;
 import org.openjdk.jmh.Main;
@@ -35,6 +36,7 @@ public final class Bench {
                 case "pieces" -> Main.main(rest);
                 case "security" -> SecurityBenchmark.run(rest);
                 case "sync" -> SyncBenchmark.run(rest);
+                case "transactions" -> TransactionBenchmark.run(rest);
                 case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
             }
@@ -55,6 +57,7 @@ public final class Bench {
                 HotPathBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
                 SyncBenchmark.USAGE,
+                TransactionBenchmark.USAGE,
                 CompactionBenchmark.USAGE);
     }
 }
