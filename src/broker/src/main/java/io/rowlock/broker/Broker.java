@@ -467,6 +467,7 @@ public final class Broker {
         metrics.read(sink, connections.budget());
         partitionServices.read(sink);
         coordinators.groups().read(sink);
+        coordinators.transactions().coordinator().read(sink);
         quotas.readThrottles(
                 (key, count) -> sink.value(BrokerMetrics.QUOTA_THROTTLES, count.longValue(), key.keyName()));
         sink.value(BrokerMetrics.SUPER_USERS_ONLY, RestoreLock.isLocked(metadata.image()) ? 1 : 0);

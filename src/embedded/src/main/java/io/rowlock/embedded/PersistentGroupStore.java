@@ -73,6 +73,11 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
     }
 
     @Override
+    public CompletionStage<List<TransactionSnapshot>> findAbortRequests() {
+        return memory.transactions().findAbortRequests();
+    }
+
+    @Override
     public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions) {
         return persisting(() -> memory.transactions().write(held, transactions));
     }

@@ -135,6 +135,24 @@ public final class BrokerMetrics {
             "rowlock_outbox_parked_records",
             "Parked outbox rows, counted up to 100,000. Only the active node reports more than 0",
             "source");
+    public static final Metric TRANSACTIONS_OPEN = Metric.gauge(
+            "rowlock_transactions_open",
+            "Transactions that this node coordinates and that are ongoing or wait for markers");
+    public static final Metric TRANSACTION_AGE = Metric.gauge(
+            "rowlock_transaction_oldest_age_seconds", "Age of the oldest open transaction that this node coordinates");
+    public static final Metric TRANSACTION_COMMITS =
+            Metric.counter("rowlock_transaction_commits_total", "Transactions that this node has decided to commit");
+    public static final Metric TRANSACTION_ABORTS = Metric.counter(
+            "rowlock_transaction_aborts_total",
+            "Transactions that this node has decided to abort, by reason: producer, fenced (InitProducerId for the"
+                    + " same id), timeout or operator",
+            "reason");
+    public static final Metric MARKERS_PENDING = Metric.gauge(
+            "rowlock_transaction_markers_pending", "Markers that this node is sending and that are not replicated yet");
+    public static final Metric LSO_LAG = Metric.gauge(
+            "rowlock_last_stable_offset_lag_records",
+            "Largest distance from the last stable offset to the high watermark in a partition that this node leads");
+
     public static final Metric LEASE_HELD = Metric.gauge(
             "rowlock_lease_held",
             "1 while this node holds its lease, 0 if PostgreSQL did not confirm a renewal in time");
@@ -204,6 +222,12 @@ public final class BrokerMetrics {
                 OUTBOX_BACKLOG,
                 OUTBOX_AGE,
                 OUTBOX_PARKED,
+                TRANSACTIONS_OPEN,
+                TRANSACTION_AGE,
+                TRANSACTION_COMMITS,
+                TRANSACTION_ABORTS,
+                MARKERS_PENDING,
+                LSO_LAG,
                 LEASE_HELD,
                 LEASE_AGE,
                 LEASE_RENEWALS,

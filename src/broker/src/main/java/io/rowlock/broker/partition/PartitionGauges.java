@@ -23,6 +23,7 @@ final class PartitionGauges {
     private int underMinIsr;
     private int leaderless;
     private long lag;
+    private long lastStableOffsetLag;
 
     PartitionGauges(int nodeId, MetadataImage image) {
         this.nodeId = nodeId;
@@ -38,6 +39,9 @@ final class PartitionGauges {
         PartitionView view = partition.view();
         roles.merge(view.status(), 1, Integer::sum);
         lag = Math.max(lag, partition.lag());
+        if (view.status() == Status.LEADING) {
+            lastStableOffsetLag = Math.max(lastStableOffsetLag, view.highWatermark() - view.lastStableOffset());
+        }
         LogSnapshot log = view.snapshot();
         if (log != null) {
             logBytes.merge(partition.key().topicId(), log.sizeInBytes(), Long::sum);
@@ -71,6 +75,7 @@ final class PartitionGauges {
         sink.value(BrokerMetrics.UNDER_MIN_ISR, underMinIsr);
         sink.value(BrokerMetrics.LEADERLESS, leaderless);
         sink.value(BrokerMetrics.REPLICA_LAG, lag);
+        sink.value(BrokerMetrics.LSO_LAG, lastStableOffsetLag);
     }
 
     private int count(Status status) {

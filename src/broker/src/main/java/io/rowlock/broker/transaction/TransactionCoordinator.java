@@ -7,6 +7,7 @@ import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.transaction.peer.MarkerSender;
 import io.rowlock.broker.transaction.state.TransactionCommand;
 import io.rowlock.ports.Clock;
@@ -138,6 +139,12 @@ public final class TransactionCoordinator {
                     TransactionCoordinator::merge);
         }
         return all;
+    }
+
+    /** Reports the metrics. The gauges are up to 100 ms old. */
+    public void read(MetricSink sink) {
+        TransactionMetrics.read(
+                sink, shards.stream().map(shard -> shard.table().metrics()).toList());
     }
 
     private static Found merge(Found one, Found other) {

@@ -46,6 +46,10 @@ final class TransactionEntry {
     boolean writing;
     /** Whether the store still has the completed transaction as prepared. */
     boolean completionUnwritten;
+    /** When the latest transaction began. */
+    long beganNanos;
+    /** Whether an operator has requested the abort of the latest transaction. */
+    boolean abortRequested;
     /** When an ongoing transaction times out, or an unwritten completion is written. */
     long dueNanos;
 

@@ -46,11 +46,19 @@ final class TransactionTable {
     /** The entries that are not idle. A timer checks their deadlines while there are any. */
     private final Set<TransactionEntry> active = new LinkedHashSet<>();
 
+    private final TransactionMetrics metrics = new TransactionMetrics();
+    private final AbortRequests abortRequests;
     private boolean checkScheduled;
 
     TransactionTable(TransactionShard shard, TransactionShard.Shared shared) {
         this.shard = shard;
         this.shared = shared;
+        this.abortRequests =
+                new AbortRequests(shared.store().transactions(), shard.owner(), now(), this::onAbortRequest);
+    }
+
+    TransactionMetrics metrics() {
+        return metrics;
     }
 
     /** Returns the persisted state of an id, or null. */
@@ -96,6 +104,9 @@ final class TransactionTable {
             TransactionEntry target = entry == null ? add(after) : entry;
             if (!after.equals(before) || transition.isFinal()) {
                 change(target, after);
+                if (after.state().isPrepared() && !after.equals(before)) {
+                    metrics.onDecision(target, request.command());
+                }
             }
             target.waiters.add(new TransactionEntry.Waiter(
                     request, transition.action(), TransactionResult.of(transition, slotEpoch), target.version));
@@ -124,6 +135,8 @@ final class TransactionTable {
     /** Makes a change that must be persisted before any later response. */
     private void change(TransactionEntry entry, TransactionSnapshot next) {
         if (next.number() != entry.current.number()) {
+            entry.beganNanos = now();
+            entry.abortRequested = false;
             entry.dueNanos = now() + Duration.ofMillis(next.timeoutMs()).toNanos();
         }
         shared.quota().record(entry.current, next);
@@ -137,6 +150,7 @@ final class TransactionTable {
         entry.durable = state;
         // The clock of the previous coordinator may have been ahead.
         long elapsedMs = Math.max(0, shared.clock().wallMillis() - state.startedAtMs());
+        entry.beganNanos = now() - Duration.ofMillis(elapsedMs).toNanos();
         entry.dueNanos = now()
                 + Duration.ofMillis(Math.max(0, state.timeoutMs() - elapsedMs)).toNanos();
         advance(entry);
@@ -237,20 +251,34 @@ final class TransactionTable {
                 change(entry, entry.current);
             } else if (due && entry.current.state() == TransactionState.ONGOING) {
                 entry.dueNanos = now + RETRY_NANOS;
-                abortTimedOut(entry.current);
+                abort(entry.current, entry.abortRequested);
             }
             advance(entry);
         }
+        metrics.update(active, now);
+        abortRequests.pollIfDue(active, now);
     }
 
-    private void abortTimedOut(TransactionSnapshot ongoing) {
+    /** Makes the transaction due for the next check, unless it has ended since the request. */
+    private void onAbortRequest(TransactionSnapshot requested) {
+        TransactionEntry entry = entries.get(requested.transactionalId());
+        if (entry != null
+                && entry.current.state() == TransactionState.ONGOING
+                && entry.current.number() == requested.number()
+                && entry.current.producer().equals(requested.producer())) {
+            entry.abortRequested = true;
+            entry.dueNanos = now();
+        }
+    }
+
+    private void abort(TransactionSnapshot ongoing, boolean requested) {
         Consumer<TransactionResult> log = result -> {
             if (result.error() == ErrorCode.NONE) {
                 LOG.log(
                         System.Logger.Level.INFO,
-                        "Aborted the transaction of transactional id {0} after its timeout of {1,number,#} ms",
+                        "Aborted the transaction of transactional id {0} {1}",
                         ongoing.transactionalId(),
-                        ongoing.timeoutMs());
+                        requested ? "at an operator's request" : "after its timeout of " + ongoing.timeoutMs() + " ms");
             }
         };
         apply(

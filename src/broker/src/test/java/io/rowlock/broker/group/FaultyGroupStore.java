@@ -70,6 +70,7 @@ final class FaultyGroupStore implements GroupStore {
     /** A description of each statement received. */
     final List<String> asked = new ArrayList<>();
 
+    private final List<TransactionSnapshot> abortRequests = new ArrayList<>();
     private final GroupStore store;
     private final List<Runnable> held = new ArrayList<>();
     private final List<CompletableFuture<?>> heldResponses = new ArrayList<>();
@@ -252,6 +253,11 @@ final class FaultyGroupStore implements GroupStore {
         return through(control, "expire", () -> store.expireOffsets(held, retention));
     }
 
+    /** Makes each later poll for abort requests find this transaction. */
+    void requestAbort(TransactionSnapshot transaction) {
+        abortRequests.add(transaction);
+    }
+
     @Override
     public TransactionStore transactions() {
         TransactionStore real = store.transactions();
@@ -264,6 +270,11 @@ final class FaultyGroupStore implements GroupStore {
             @Override
             public CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds) {
                 return through(control, "find transactions", () -> real.findByProducerIds(producerIds));
+            }
+
+            @Override
+            public CompletionStage<List<TransactionSnapshot>> findAbortRequests() {
+                return through(control, "find abort requests", () -> CompletableFuture.completedFuture(abortRequests));
             }
 
             @Override

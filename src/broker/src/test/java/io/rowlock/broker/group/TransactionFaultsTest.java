@@ -7,6 +7,9 @@ import io.rowlock.broker.config.TransactionSettings;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.TransactionalOffsets;
+import io.rowlock.broker.metrics.LatencyHistogram;
+import io.rowlock.broker.metrics.Metric;
+import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
 import io.rowlock.broker.transaction.TransactionCoordinator;
 import io.rowlock.broker.transaction.peer.MarkerSender;
@@ -17,7 +20,9 @@ import io.rowlock.broker.transaction.state.TransactionCommand.Init;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -103,6 +108,86 @@ class TransactionFaultsTest {
         assertThat(held).containsExactly(ErrorCode.NONE);
         assertThat(markers.get(markers.size() - 1).coordinatorEpoch())
                 .isGreaterThan(markers.get(0).coordinatorEpoch());
+    }
+
+    private void requestAbort() {
+        Objects.requireNonNull(coordinator)
+                .describe("t", Runnable::run, found -> found.states().forEach(node.store::requestAbort));
+        node.run();
+    }
+
+    /** Returns the values of the metrics, by name and labels. */
+    private Map<String, Double> metrics() {
+        Map<String, Double> values = new HashMap<>();
+        Objects.requireNonNull(coordinator).read(new MetricSink() {
+            @Override
+            public void value(Metric metric, double value, String... labels) {
+                values.put((metric.name() + " " + String.join(" ", labels)).strip(), value);
+            }
+
+            @Override
+            public void histogram(Metric metric, LatencyHistogram durations, String... labels) {
+                throw new AssertionError(metric);
+            }
+        });
+        return values;
+    }
+
+    @Test
+    void aRequestedAbortSurvivesAStoreFaultAndIsCounted() {
+        requestAbort();
+        node.store.control = FaultyGroupStore.Line.CUT;
+        leaderResponse = ErrorCode.NOT_ENOUGH_REPLICAS;
+        node.elapse(Duration.ofSeconds(2));
+        assertThat(markers).isEmpty();
+
+        node.store.heal();
+        node.elapse(Duration.ofSeconds(3));
+        assertThat(markers).extracting(TransactionMarker::commit).containsOnly(false);
+        assertThat(metrics())
+                .containsEntry("rowlock_transaction_aborts_total operator", 1.0)
+                .containsEntry("rowlock_transaction_markers_pending", 1.0)
+                .containsEntry("rowlock_transactions_open", 1.0)
+                .hasEntrySatisfying(
+                        "rowlock_transaction_oldest_age_seconds",
+                        age -> assertThat(age).isBetween(4.8, 5.1));
+
+        leaderResponse = ErrorCode.NONE;
+        node.elapse(Duration.ofSeconds(3));
+        assertThat(metrics())
+                .containsEntry("rowlock_transaction_markers_pending", 0.0)
+                .containsEntry("rowlock_transactions_open", 0.0)
+                .containsEntry("rowlock_transaction_oldest_age_seconds", 0.0);
+        assertThat(submit("t", new End(7, EPOCH, true, false))).containsExactly(ErrorCode.PRODUCER_FENCED);
+    }
+
+    @Test
+    void aRequestThatArrivesAfterTheCommitSparesTheNextTransaction() {
+        requestAbort();
+        assertThat(submit("t", new End(7, EPOCH, true, false))).containsExactly(ErrorCode.NONE);
+        node.elapse(Duration.ofSeconds(5));
+        assertThat(node.store.asked).doesNotContain("find abort requests");
+
+        assertThat(submit("t", new Add(7, EPOCH, List.of(PARTITION)))).containsExactly(ErrorCode.NONE);
+        node.elapse(Duration.ofSeconds(5));
+        assertThat(node.store.asked).contains("find abort requests");
+        assertThat(submit("t", new End(7, EPOCH, true, false))).containsExactly(ErrorCode.NONE);
+        assertThat(metrics()).containsEntry("rowlock_transaction_commits_total", 2.0);
+    }
+
+    @Test
+    void abortsAreCountedByReason() {
+        submit("t", new End(7, EPOCH, false, false));
+        submit("t", new Add(7, EPOCH, List.of(PARTITION)));
+        submit("t", new Init(1_000, -1, (short) -1));
+        submit("t", new Add(7, (short) 2, List.of(PARTITION)));
+        node.elapse(Duration.ofSeconds(2));
+
+        assertThat(metrics())
+                .containsEntry("rowlock_transaction_aborts_total producer", 1.0)
+                .containsEntry("rowlock_transaction_aborts_total fenced", 1.0)
+                .containsEntry("rowlock_transaction_aborts_total timeout", 1.0)
+                .containsEntry("rowlock_transaction_aborts_total operator", 0.0);
     }
 
     @Test

@@ -91,6 +91,11 @@ record SimGroupStore(GroupStore store, SimStoreConnection line) implements Group
             }
 
             @Override
+            public CompletionStage<List<TransactionSnapshot>> findAbortRequests() {
+                return line.call(real::findAbortRequests);
+            }
+
+            @Override
             public CompletionStage<Set<Integer>> write(
                     Map<Integer, Long> slots, List<TransactionSnapshot> transactions) {
                 return line.call(() -> real.write(slots, transactions));

@@ -30,6 +30,11 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
     }
 
     @Override
+    public CompletionStage<List<TransactionSnapshot>> findAbortRequests() {
+        return others.call(() -> statement(TransactionRows::findAbortRequests));
+    }
+
+    @Override
     public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions) {
         return writer.callOnce(() -> {
             transactions.forEach(each -> GroupWriteValidator.checkGroup(held, each.transactionalId()));

@@ -29,6 +29,13 @@ final class TransactionRows {
 
     private static final String SELECT = "SELECT " + COLUMNS + "FROM rowlock.producer_transaction WHERE ";
 
+    /** The array makes PostgreSQL use the primary key, even without statistics on the requests. */
+    private static final String ABORT_REQUESTED = """
+            transactional_id = ANY (ARRAY(SELECT transactional_id FROM rowlock.abort_request)) AND state = 'Ongoing'
+            AND (transactional_id, producer_id, transaction_number)
+                IN (SELECT transactional_id, producer_id, transaction_number FROM rowlock.abort_request)
+            """;
+
     /** The partitions arrive as array literals, because {@code unnest} cannot return arrays. */
     private static final String WRITE = SlotRows.OWNED + """
             , given AS MATERIALIZED (
@@ -85,6 +92,10 @@ final class TransactionRows {
             throws SQLException {
         long[] ids = UnnestColumns.longs(producerIds, Long::longValue);
         return select(connection, "producer_id = ANY (?) OR last_producer_id = ANY (?)", ids, ids);
+    }
+
+    static List<TransactionSnapshot> findAbortRequests(Connection connection) throws SQLException {
+        return select(connection, ABORT_REQUESTED);
     }
 
     private static List<TransactionSnapshot> select(Connection connection, String condition, Object... values)

@@ -11,6 +11,7 @@ import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionStoreContract;
+import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metadata.PostgresResource;
 import io.rowlock.node.metadata.TestDatabase;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract, and both orders of the race between a decision and pending offsets. */
+/** The contract, both orders of the race between a decision and pending offsets, and the operator's SQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 class PostgresTransactionStoreTest extends TransactionStoreContract {
@@ -81,6 +82,61 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
         });
         assertThat(Wait.result(decision)).isEmpty();
         assertThat(fetch()).containsExactly(10L);
+    }
+
+    @Test
+    void theViewListsUnfinishedTransactions() throws SQLException {
+        write(1, TransactionState.ONGOING);
+        Wait.result(groups.transactions().addPendingOffsets(held, List.of(offsets(1, 10))));
+        write(2, TransactionState.PREPARE_ABORT);
+        write(3, TransactionState.COMPLETE_COMMIT);
+
+        assertThat(TestDatabase.ask(dataSource, """
+                        SELECT string_agg(concat_ws(' ', transactional_id, transaction_number, state, timeout, partitions,
+                            groups, coordinator, age > '1 year', abort_requested_at), ', ' ORDER BY transactional_id)
+                        FROM rowlock.v_transactions
+                        """))
+                .isEqualTo("id-1 1 Ongoing 00:01:00 {t-0} {g} 1 t, id-2 1 PrepareAbort 00:01:00 {t-0} {} 1 t");
+    }
+
+    @Test
+    void anAbortRequestAppliesOnlyToTheOngoingTransactionThatItNames() throws SQLException {
+        write(1, TransactionState.ONGOING);
+        write(2, TransactionState.PREPARE_COMMIT);
+        assertThat(List.of(abort("id-1", 0), abort("id-2", 1), abort("unknown", 1)))
+                .containsOnly(false);
+        assertThat(Wait.result(groups.transactions().findAbortRequests())).isEmpty();
+
+        assertThat(List.of(abort("id-1", 1), abort("id-1", 1))).containsOnly(true);
+        assertThat(Wait.result(groups.transactions().findAbortRequests()))
+                .containsExactly(state(1, TransactionState.ONGOING));
+        assertThat(TestDatabase.ask(dataSource, "SELECT count(abort_requested_at) FROM rowlock.v_transactions"))
+                .isEqualTo("1");
+
+        TestDatabase.run(dataSource, "UPDATE rowlock.producer_transaction SET transaction_number = 2");
+        assertThat(Wait.result(groups.transactions().findAbortRequests())).isEmpty();
+        assertThat(abort("id-1", 1)).isFalse();
+        assertThat(TestDatabase.ask(dataSource, "SELECT count(*) FROM rowlock.abort_request"))
+                .isEqualTo("0");
+    }
+
+    @Test
+    void aTransactionCannotCommitAPosition() throws SQLException {
+        assertThat(TestDatabase.ask(dataSource, "SELECT rowlock.consume('g', 't', 0, 2)"))
+                .isEqualTo("t");
+        write(1, TransactionState.ONGOING);
+        TransactionalOffsets offsets = offsets(1, 10);
+
+        assertThat(Wait.result(groups.transactions().addPendingOffsets(held, List.of(offsets)))
+                        .positions())
+                .containsExactly(offsets.offsets().get(0).key());
+        write(1, TransactionState.PREPARE_COMMIT);
+        assertThat(fetch()).containsExactly(3L);
+    }
+
+    private boolean abort(String id, long number) throws SQLException {
+        return TestDatabase.ask(dataSource, "SELECT rowlock.abort_transaction('" + id + "', " + number + ")")
+                .equals("t");
     }
 
     private <T> CompletionStage<T> blocked(CompletionStage<T> call) {

@@ -34,6 +34,12 @@ final class InMemoryTransactionStore implements TransactionStore {
                 || producerIds.contains(each.producer().lastProducerId()));
     }
 
+    /** Operators request aborts only in SQL. */
+    @Override
+    public CompletionStage<List<TransactionSnapshot>> findAbortRequests() {
+        return groups.inTransaction(List::of);
+    }
+
     private CompletionStage<List<TransactionSnapshot>> select(Predicate<TransactionSnapshot> wanted) {
         return groups.inTransaction(
                 () -> transactions.values().stream().filter(wanted).toList());

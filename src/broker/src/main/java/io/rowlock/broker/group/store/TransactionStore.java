@@ -18,6 +18,9 @@ public interface TransactionStore {
     /** Returns the ids whose current or last producer id is among these, whichever node coordinates them. */
     CompletionStage<List<TransactionSnapshot>> findByProducerIds(Set<Long> producerIds);
 
+    /** Returns the ongoing transactions whose abort an operator has requested, whichever node coordinates them. */
+    CompletionStage<List<TransactionSnapshot>> findAbortRequests();
+
     /**
      * Inserts, replaces or deletes each id. The list must not contain an id twice. A decision takes effect on the
      * pending offsets atomically: an abort drops them, and a commit turns them into committed offsets. A pending offset

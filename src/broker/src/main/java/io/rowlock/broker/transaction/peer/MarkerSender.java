@@ -88,6 +88,11 @@ public final class MarkerSender {
             this.missing = decided.partitions().size();
         }
 
+        /** Returns the number of markers that are not replicated yet. */
+        public int missing() {
+            return missing;
+        }
+
         /** Sends nothing more. Markers in flight may still be written. */
         public void cancel() {
             cancelled = true;
