@@ -124,6 +124,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The lag of group {{ $labels.group }} on {{ $labels.topic }} grows by {{ $value }} records per second"
+      - alert: RowlockTransactionStaysOpen
+        expr: rowlock_transaction_oldest_age_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "A transaction coordinated by {{ $labels.instance }} has been open for {{ $value | humanizeDuration }}, and holds back read_committed consumers"
       - alert: RowlockGroupsDoNotSettle
         expr: sum by (instance) (rowlock_groups{state=~"PreparingRebalance|CompletingRebalance"}) > 0
         for: 15m

@@ -167,6 +167,13 @@ spec:
       for: 30m
       labels:
         severity: warning
+    - alert: RowlockTransactionStaysOpen
+      annotations:
+        summary: A transaction coordinated by {{ $labels.instance }} has been open for
+          {{ $value | humanizeDuration }}, and holds back read_committed consumers
+      expr: rowlock_transaction_oldest_age_seconds > 300
+      labels:
+        severity: warning
     - alert: RowlockGroupsDoNotSettle
       annotations:
         summary: Groups coordinated by {{ $labels.instance }} have been rebalancing
