@@ -220,7 +220,7 @@ public record TransactionMachine(TransactionSettings settings, long nowMs, long 
                 current.number(),
                 !next.equals(current.producer()),
                 current.partitions(),
-                current.startedAtMs(),
+                current.state() == TransactionState.ONGOING ? current.startedAtMs() : nowMs,
                 nowMs);
     }
 }
