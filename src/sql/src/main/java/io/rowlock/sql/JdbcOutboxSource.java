@@ -26,7 +26,12 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** An outbox in PostgreSQL. Each call blocks, and uses the functions of {@code outbox-1.sql} in auto-commit mode. */
+/**
+ * An outbox in PostgreSQL. Each call blocks, and uses the functions of {@code outbox-1.sql} in auto-commit mode.
+ *
+ * <p>The statements use qualified names or exact argument types. Otherwise a role that may create objects in the schema {@code public}
+ * could add an overload, which would run with the relay's rights.
+ */
 public final class JdbcOutboxSource implements OutboxSource {
     /** Counting delays the relay, so the metrics stop here. The views are exact. */
     private static final int COUNT_MAX = 100_000;
@@ -34,17 +39,17 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final Set<String> NOT_INSTALLED = Set.of("3F000", "42883", "42P01");
 
     private static final String ROW_COLUMNS =
-            "o.id, o.lane, floor(extract(epoch FROM o.created_at) * 1000)::bigint, o.role_name, o.topic,"
+            "o.id, o.lane, floor(extract(epoch FROM o.created_at) * 1000.0)::bigint, o.role_name, o.topic,"
                     + " o.partition, o.key, o.value, o.header_keys, o.header_values, o.size";
 
     private static final String BATCH_ROWS = "SELECT " + ROW_COLUMNS + """
-             FROM rowlock.outbox_batch AS b, unnest(b.row_ids) WITH ORDINALITY AS r (id, n),
+             FROM rowlock.outbox_batch AS b, pg_catalog.unnest(b.row_ids) WITH ORDINALITY AS r (id, n),
                 LATERAL (SELECT * FROM rowlock.outbox WHERE lane IN ('', b.lane) AND id = r.id LIMIT 1) AS o
-            WHERE b.lane = ? ORDER BY r.n""";
+            WHERE b.lane = ?::text ORDER BY r.n""";
 
     private static final String BACKLOG = """
             SELECT (SELECT count(*) FROM (SELECT FROM rowlock.outbox LIMIT ?) AS o),
-                (SELECT extract(epoch FROM clock_timestamp() - min(created_at)) * 1000 FROM rowlock.outbox_lanes())::bigint,
+                (SELECT extract(epoch FROM clock_timestamp() - min(created_at)) * 1000.0 FROM rowlock.outbox_lanes())::bigint,
                 (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p)""";
 
     private final Connections connections;

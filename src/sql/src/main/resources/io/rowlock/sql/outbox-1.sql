@@ -179,7 +179,7 @@ COMMENT ON FUNCTION rowlock.discard_parked IS 'Deletes a parked row';
 
 CREATE OR REPLACE VIEW rowlock.v_outbox_backlog AS
 SELECT topic, count(*) AS records, sum(size) AS bytes, clock_timestamp() - min(created_at) AS age,
-    coalesce(array_agg(DISTINCT nullif(split_part(lane, ':', 2), '')::integer) FILTER (WHERE lane <> ''), '{}') AS blocked_partitions
+    coalesce(pg_catalog.array_agg(DISTINCT nullif(split_part(lane, ':', 2), '')::integer) FILTER (WHERE lane <> ''), '{}') AS blocked_partitions
 FROM rowlock.outbox
 GROUP BY topic
 ORDER BY topic;
@@ -310,10 +310,10 @@ DECLARE
 BEGIN
     FOR signature IN
         SELECT oid FROM pg_proc
-        WHERE pronamespace = 'rowlock'::regnamespace
-            AND (proname IN ('produce', 'grant_access', 'retry_parked', 'discard_parked') OR starts_with(proname, 'outbox_'))
+        WHERE pronamespace = 'rowlock'::regnamespace::oid
+            AND (proname IN ('produce', 'grant_access', 'retry_parked', 'discard_parked') OR pg_catalog.starts_with(proname, 'outbox_'))
     LOOP
-        EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC', signature);
+        EXECUTE pg_catalog.format('REVOKE ALL ON FUNCTION %s FROM PUBLIC', signature);
     END LOOP;
 END
 $$;
