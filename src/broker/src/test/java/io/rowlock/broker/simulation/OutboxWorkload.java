@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.utils.Utils;
@@ -158,7 +159,8 @@ final class OutboxWorkload implements Invariant {
         }
     }
 
-    private static void read(PartitionView view, long from, TreeMap<Long, Long> into) {
+    /** Adds the numeric values of the records below the high watermark, by offset. */
+    static void read(PartitionView view, long from, SortedMap<Long, Long> into) {
         for (long next = Math.max(from, view.openLog().startOffset());
                 next < view.highWatermark();
                 next = into.lastKey() + 1) {
