@@ -203,8 +203,9 @@ public final class PositionHandler implements CommitHandler {
         if (claim == null || !claim.partition.isActive()) {
             return Uni.createFrom().voidItem();
         }
-        if (channel.repeatsFailures) {
-            return rewind(consumer, claim.partition, null);
+        // With a problem the method's body never ran. For example, the transaction timed out behind a zombie's lock.
+        if (channel.repeatsFailures || claim.problem != null) {
+            return rewind(consumer, claim.partition, claim.problem);
         }
         claim.state = State.FAILED;
         return passFailures(consumer, claim.partition);

@@ -128,7 +128,10 @@ public final class SqlMethods {
 
     /** Returns whether the body runs. Otherwise the claims' state tells the channel whether to deliver the records again. */
     private static boolean advance(SqlRuntime runtime, List<RecordClaim> claims) {
-        claims.forEach(claim -> claim.state = State.UNCOMMITTED);
+        for (RecordClaim claim : claims) {
+            claim.state = State.UNCOMMITTED;
+            claim.problem = null;
+        }
         if (!claims.stream().allMatch(claim -> claim.partition.isActive())) {
             return false;
         }

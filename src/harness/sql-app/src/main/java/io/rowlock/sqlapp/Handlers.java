@@ -1,6 +1,7 @@
 package io.rowlock.sqlapp;
 
 import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.narayana.jta.runtime.TransactionConfiguration;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.ProducerRecord;
 import io.rowlock.connector.Record;
@@ -66,6 +67,13 @@ public class Handlers {
     @Retry(retryOn = IOException.class, jitter = 0)
     void retried(String value) throws IOException {
         store("retried", value);
+    }
+
+    @Incoming("timed")
+    @Transactional
+    @TransactionConfiguration(timeout = 5)
+    void timed(String value) throws IOException {
+        store("timed", value);
     }
 
     @Incoming("batches")

@@ -20,8 +20,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -67,7 +69,8 @@ class ExactlyOnceSqlTest {
         admin = Clients.admin(node);
         producer = Clients.producer(node, Map.of());
         Clients.done(admin.createTopics(
-                        List.of("orders", "letters", "retried", "batches", "parallel", "clustered", "delayed").stream()
+                        List.of("orders", "letters", "retried", "timed", "batches", "parallel", "clustered", "delayed")
+                                .stream()
                                 .map(name -> new NewTopic(name, 4, (short) 1))
                                 .toList())
                 .all());
@@ -134,6 +137,28 @@ class ExactlyOnceSqlTest {
 
         awaitCommitted("batches", 1, 4);
         assertThat(entries(own, "batches", "^1.$")).containsExactly("10", "12", "13");
+    }
+
+    @Test
+    @LongTier
+    void aTimeoutBehindAZombieDoesNotSkipTheRecord() throws SQLException {
+        send("timed", 0, "a");
+        awaitCommitted("timed", 0, 1);
+        try (Connection zombie = own.connect();
+                Statement statement = zombie.createStatement()) {
+            zombie.setAutoCommit(false);
+            statement.execute("SELECT rowlock.consume('timed', 'timed', 0, 1)");
+            send("timed", 0, "b");
+            Set<String> waiters = new HashSet<>();
+            await("a second transaction waits", () -> {
+                waiters.addAll(query(own, "SELECT virtualtransaction FROM pg_locks WHERE NOT granted"));
+                return waiters.size() > 1;
+            });
+            zombie.rollback();
+        }
+
+        awaitCommitted("timed", 0, 2);
+        assertThat(entries(own, "timed", "")).containsExactly("a", "b");
     }
 
     /** Holds a position while {@code send} runs, and commits when the application waits for it. */
