@@ -4,6 +4,10 @@
 -- SchemaMigration inserts position-rules-1.sql of rowlock-sql, which applications' databases get too.
 ${position-rules-1}
 
+-- A node cannot see a position whose first transaction is still open, so it cannot record a reset in position_reset.
+-- Each commit of a non-member therefore also leaves its offset in these columns, which commits of members do not change.
+ALTER TABLE rowlock.committed_offset ADD COLUMN reset_offset bigint, ADD COLUMN reset_at timestamptz;
+
 -- It has no foreign keys, which would lock the topic and the group.
 CREATE TABLE rowlock.consumer_position (
     group_id text NOT NULL,
@@ -13,6 +17,7 @@ CREATE TABLE rowlock.consumer_position (
     leader_epoch integer,
     max_epoch integer,
     reset_version bigint NOT NULL DEFAULT 0,
+    ordinary_reset_at timestamptz NOT NULL DEFAULT '-infinity',
     updated_at timestamptz,
     PRIMARY KEY (group_id, topic_id, partition_index)
 ) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 1000, autovacuum_vacuum_cost_delay = 0,
@@ -23,6 +28,7 @@ COMMENT ON COLUMN rowlock.consumer_position.next_offset IS 'Null if the row only
 COMMENT ON COLUMN rowlock.consumer_position.leader_epoch IS 'Of the last record; null if it is unknown';
 COMMENT ON COLUMN rowlock.consumer_position.max_epoch IS 'The same, or else the partition''s leader epoch at that time';
 COMMENT ON COLUMN rowlock.consumer_position.reset_version IS 'The latest reset that this row includes';
+COMMENT ON COLUMN rowlock.consumer_position.ordinary_reset_at IS 'The latest reset_at of committed_offset that this row includes';
 
 -- The foreign key's lock does not conflict with the lock of rowlock.consume.
 CREATE TABLE rowlock.position_reset (
@@ -74,15 +80,18 @@ SELECT
     s.next_offset AS offset_before_truncation, s.leader_epoch, s.max_epoch,
     coalesce(u.pending, false) AS awaits_truncation,
     coalesce(r.metadata, '') AS metadata,
-    coalesce(r.reset_at, p.updated_at) AS committed_at
+    coalesce(r.reset_at, o.reset_at, p.updated_at) AS committed_at
 FROM rowlock.consumer_position AS p
 LEFT JOIN rowlock.position_reset AS r
     ON (r.group_id, r.topic_id, r.partition_index) = (p.group_id, p.topic_id, p.partition_index) AND r.version > p.reset_version
+LEFT JOIN rowlock.committed_offset AS o
+    ON (o.group_id, o.topic_id, o.partition_index) = (p.group_id, p.topic_id, p.partition_index) AND o.reset_at > p.ordinary_reset_at
+        AND p.next_offset IS NOT NULL
 CROSS JOIN LATERAL (
     SELECT
-        CASE WHEN r.version IS NULL THEN p.next_offset ELSE r.next_offset END AS next_offset,
-        CASE WHEN r.version IS NULL THEN p.leader_epoch ELSE r.leader_epoch END AS leader_epoch,
-        CASE WHEN r.version IS NULL THEN p.max_epoch ELSE r.max_epoch END AS max_epoch
+        CASE WHEN r.version IS NULL THEN coalesce(o.reset_offset, p.next_offset) ELSE r.next_offset END AS next_offset,
+        CASE WHEN r.version IS NULL AND o.reset_at IS NULL THEN p.leader_epoch ELSE r.leader_epoch END AS leader_epoch,
+        CASE WHEN r.version IS NULL AND o.reset_at IS NULL THEN p.max_epoch ELSE r.max_epoch END AS max_epoch
 ) AS s
 CROSS JOIN LATERAL (
     SELECT min(e.end_offset) AS end_offset, bool_or(e.end_offset IS NULL) AS pending
@@ -181,8 +190,8 @@ BEGIN
         EXIT WHEN FOUND;
         INSERT INTO rowlock.consumer_position VALUES ("group", source.id, partition) ON CONFLICT DO NOTHING;
     END LOOP;
-    -- One snapshot provides the position and the version of the reset that it includes.
-    SELECT c.*, coalesce(r.version, 0) AS reset_version, o.committed_offset AS ordinary_offset INTO stored
+    -- One snapshot provides the position and the resets that it includes.
+    SELECT c.*, coalesce(r.version, 0) AS reset_version, o.committed_offset AS ordinary_offset, o.reset_at INTO stored
     FROM (SELECT "group" AS group_id, source.id AS topic_id, partition AS partition_index) AS k
     LEFT JOIN rowlock.current_position AS c ON (c.group_id, c.topic_id, c.partition_index) = (k.group_id, k.topic_id, k.partition_index)
     LEFT JOIN rowlock.position_reset AS r ON (r.group_id, r.topic_id, r.partition_index) = (k.group_id, k.topic_id, k.partition_index)
@@ -203,7 +212,8 @@ BEGIN
     END IF;
     UPDATE rowlock.consumer_position AS p
     SET next_offset = "offset" + 1, leader_epoch = record_epoch, max_epoch = coalesce(record_epoch, source.epoch),
-        reset_version = stored.reset_version, updated_at = clock_timestamp()
+        reset_version = stored.reset_version, ordinary_reset_at = greatest(p.ordinary_reset_at, stored.reset_at),
+        updated_at = clock_timestamp()
     WHERE (p.group_id, p.topic_id, p.partition_index) = ("group", source.id, partition);
     RETURN true;
 END

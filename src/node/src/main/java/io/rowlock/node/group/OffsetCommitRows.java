@@ -34,7 +34,8 @@ final class OffsetCommitRows {
 
     private static final String INTO = """
             INSERT INTO rowlock.committed_offset AS o (
-                group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at, expires_at)
+                group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at, expires_at,
+                reset_offset, reset_at)
             """;
 
     private static final String ON_CONFLICT = """
@@ -43,7 +44,9 @@ final class OffsetCommitRows {
                 leader_epoch = excluded.leader_epoch,
                 metadata = excluded.metadata,
                 committed_at = excluded.committed_at,
-                expires_at = excluded.expires_at
+                expires_at = excluded.expires_at,
+                reset_offset = coalesce(excluded.reset_offset, o.reset_offset),
+                reset_at = coalesce(excluded.reset_at, o.reset_at)
             """;
 
     /** Whether the written row may be hidden by a position, which then needs further statements. */
@@ -61,21 +64,24 @@ final class OffsetCommitRows {
             """ + INTO + """
             SELECT
                 ?, ?, ?, ?, ?, ?, clock_timestamp(),
-                CASE WHEN ? THEN clock_timestamp() + ? * interval '1 millisecond' END
+                CASE WHEN ? THEN clock_timestamp() + ? * interval '1 millisecond' END,
+                CASE WHEN ? THEN ? END, CASE WHEN ? THEN clock_timestamp() END
             FROM owned
             """ + ON_CONFLICT + "RETURNING " + HAS_POSITION;
 
     private static final String GIVEN = """
             unnest(
-                ?::smallint[], ?::text[], ?::uuid[], ?::integer[], ?::bigint[], ?::integer[], ?::text[], ?::bigint[])
-            AS c (slot, group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, retention_ms)
+                ?::smallint[], ?::text[], ?::uuid[], ?::integer[], ?::bigint[], ?::integer[], ?::text[], ?::bigint[],
+                ?::boolean[])
+            AS c (slot, group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, retention_ms, is_reset)
             JOIN owned USING (slot)
             """;
 
     private static final String SELECT_ROWS = """
             SELECT
                 group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, clock_timestamp(),
-                CASE WHEN retention_ms >= 0 THEN clock_timestamp() + retention_ms * interval '1 millisecond' END
+                CASE WHEN retention_ms >= 0 THEN clock_timestamp() + retention_ms * interval '1 millisecond' END,
+                CASE WHEN is_reset THEN committed_offset END, CASE WHEN is_reset THEN clock_timestamp() END
             """;
 
     private static final String MANY = SlotRows.OWNED + ", kept AS (" + INTO + SELECT_ROWS + "FROM " + GIVEN
@@ -153,6 +159,9 @@ final class OffsetCommitRows {
             commit.setString(8, StoredText.encode(offset.metadata()));
             commit.setBoolean(9, offset.retention() != null);
             commit.setLong(10, retentionMs(offset.retention()));
+            commit.setBoolean(11, !offset.fromMember());
+            commit.setLong(12, offset.offset());
+            commit.setBoolean(13, !offset.fromMember());
             try (ResultSet row = commit.executeQuery()) {
                 return row.next() ? written(Set.of(), row.getBoolean(1)) : written(Set.of(slot.getKey()), false);
             }
@@ -203,6 +212,7 @@ final class OffsetCommitRows {
             throws SQLException {
         bindOffsets(commit, held, commits);
         commit.setObject(10, UnnestColumns.longs(commits, one -> retentionMs(one.retention())));
+        commit.setObject(11, commits.stream().map(one -> !one.fromMember()).toArray(Boolean[]::new));
     }
 
     /** Binds parameters 1 to 9. */

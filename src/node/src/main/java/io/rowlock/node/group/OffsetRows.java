@@ -62,7 +62,8 @@ final class OffsetRows {
 
     /**
      * Skips locked rows, which are being committed and so have not expired. The slot's commits wait for this statement,
-     * so it deletes at most 10,000 offsets and leaves the rest to the next retention check.
+     * so it deletes at most 10,000 offsets and leaves the rest to the next retention check. It retains an offset
+     * with a reset that its position does not include yet.
      */
     private static final String EXPIRE = SlotRows.OWNED + """
             , expired AS MATERIALIZED (
@@ -80,6 +81,10 @@ final class OffsetRows {
                       WHEN 'Stable' THEN t.name <> ALL (g.subscribed_topics)
                       ELSE false
                   END
+                  AND NOT EXISTS (
+                      SELECT FROM rowlock.consumer_position AS p
+                      WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index)
+                        AND p.ordinary_reset_at < o.reset_at)
                 LIMIT 10000
                 FOR UPDATE OF o SKIP LOCKED
             )

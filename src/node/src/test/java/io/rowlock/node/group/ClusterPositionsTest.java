@@ -156,6 +156,28 @@ class ClusterPositionsTest extends ConsumeContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void aResetOutlastsTheOpenTransactionOfTheFirstRecord(boolean inBatch) throws SQLException {
+        commit(offset(KEY, 9, false));
+        try (Connection zombie = begin()) {
+            assertThat(consume(zombie, "9, 9")).isTrue();
+            if (inBatch) {
+                commit(offset(KEY, 3, false), offset(new OffsetKey("other", TOPIC, 0), 1, true));
+            } else {
+                commit(offset(KEY, 3, false));
+            }
+            zombie.commit();
+        }
+        assertThat(commit(offset(KEY, 50, true))).containsExactly(KEY);
+        Wait.result(groups.expireOffsets(held, Duration.ZERO));
+
+        assertThat(committed("g")).containsExactly(3L);
+        assertThatThrownBy(() -> consume("10, 10")).hasMessageStartingWith("RL001");
+        assertThat(consume("3, 3")).isTrue();
+        assertThat(committed("g")).containsExactly(4L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void aDeletedPositionIsAnOrdinaryOffsetAgain(boolean wholeGroup) {
         consume("9");
         Wait.result(
