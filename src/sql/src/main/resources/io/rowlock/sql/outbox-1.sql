@@ -121,9 +121,10 @@ BEGIN
             USING ERRCODE = 'program_limit_exceeded',
                 HINT = 'SET rowlock.max_record_bytes raises the limit up to 8388608. Raise the topic''s max.message.bytes too.';
     END IF;
-    INSERT INTO rowlock.outbox (size, partition, role_name, topic, key, value, header_keys, header_values)
-    VALUES (bytes, partition, session_user, topic, key, value, names, contents)
-    RETURNING id INTO row_id;
+    -- This is cheaper than RETURNING.
+    row_id := nextval('rowlock.outbox_id');
+    INSERT INTO rowlock.outbox (id, size, partition, role_name, topic, key, value, header_keys, header_values)
+    VALUES (row_id, bytes, partition, session_user, topic, key, value, names, contents);
     RETURN row_id;
 END
 $$;
@@ -280,11 +281,14 @@ BEGIN
         SELECT id, created_at, size, partition, role_name, topic, key, value, header_keys, header_values, park_reasons[i], park_messages[i]
         FROM parked;
     END LOOP;
+    -- Each row is found by its whole key. For id = ANY (...), a plan for an empty outbox would scan the whole lane.
     FOR finished IN DELETE FROM rowlock.outbox_batch WHERE lane = ANY (finished_lanes) RETURNING lane, row_ids LOOP
-        DELETE FROM rowlock.outbox WHERE lane = '' AND id = ANY (finished.row_ids);
+        DELETE FROM rowlock.outbox WHERE ctid = ANY (ARRAY(
+            SELECT (SELECT ctid FROM rowlock.outbox WHERE lane = '' AND id = wanted) FROM unnest(finished.row_ids) AS wanted));
         GET DIAGNOSTICS deleted = ROW_COUNT;
         IF deleted < cardinality(finished.row_ids) THEN
-            DELETE FROM rowlock.outbox WHERE lane = finished.lane AND id = ANY (finished.row_ids);
+            DELETE FROM rowlock.outbox WHERE ctid = ANY (ARRAY(
+                SELECT (SELECT ctid FROM rowlock.outbox WHERE lane = finished.lane AND id = wanted) FROM unnest(finished.row_ids) AS wanted));
         END IF;
     END LOOP;
     IF cardinality(cancelled_lanes) > 0 THEN

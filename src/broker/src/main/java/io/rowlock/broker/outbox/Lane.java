@@ -45,6 +45,8 @@ final class Lane {
     private long positionNanos;
     private boolean hasHeldRows;
     private boolean requestOpen;
+    private long requestDeadlineNanos;
+    private boolean overdue;
     private boolean slow;
     private int failures;
     private long retryNanos;
@@ -76,7 +78,10 @@ final class Lane {
         hasHeldRows = held;
     }
 
-    /** Whether the last batch took longer than {@link #APPEND_WAIT}. */
+    /**
+     * Whether the leader failed to confirm the last batch within {@link #APPEND_WAIT}. The time until the relay applies a result
+     * does not count, because a long round would then make every partition slow.
+     */
     boolean isSlow() {
         return slow;
     }
@@ -119,6 +124,7 @@ final class Lane {
         bytes = encoded;
         state = State.NEW;
         batchHeld = false;
+        overdue = false;
         batchStartNanos = now;
     }
 
@@ -134,8 +140,10 @@ final class Lane {
         problem = reason;
     }
 
-    void onRequest() {
+    /** @param wait how long the leader may wait before it responds */
+    void onRequest(Duration wait, long now) {
         requestOpen = true;
+        requestDeadlineNanos = now + wait.toNanos();
     }
 
     /**
@@ -153,9 +161,10 @@ final class Lane {
         if (batch == null) {
             return;
         }
+        overdue |= error != ErrorCode.NONE && requestDeadlineNanos - batchStartNanos >= APPEND_WAIT.toNanos();
         if (error == ErrorCode.NONE) {
             state = State.CONFIRMED;
-            slow = now - batchStartNanos > APPEND_WAIT.toNanos();
+            slow = overdue;
         } else if (state == State.NEW) {
             state = error == ErrorCode.REQUEST_TIMED_OUT ? State.SENT : State.REJECTED;
         } else if (error == ErrorCode.OFFSET_OUT_OF_RANGE || error == ErrorCode.INVALID_PRODUCER_EPOCH) {

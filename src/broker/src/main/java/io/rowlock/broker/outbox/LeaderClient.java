@@ -75,7 +75,8 @@ final class LeaderClient {
     }
 
     private CompletionStage<?> request(int leader, List<Lane> lanes, Duration wait) {
-        lanes.forEach(Lane::onRequest);
+        long sent = environment.clock().monotonicNanos();
+        lanes.forEach(lane -> lane.onRequest(wait, sent));
         OutboxAppendRequest request = new OutboxAppendRequest()
                 .setWaitMs((int) wait.toMillis())
                 .setPartitions(lanes.stream().map(LeaderClient::describe).toList());

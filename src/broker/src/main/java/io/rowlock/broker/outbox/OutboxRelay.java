@@ -27,8 +27,8 @@ public final class OutboxRelay {
     /** Longer than the claim interval, so that another node gets its turn after a failure. */
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(1_500);
 
-    private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(10);
-    private static final Duration POLL_INTERVAL_MAX = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL_MAX = Duration.ofSeconds(1);
 
     /** The poll interval is the idle time divided by this. */
     private static final int IDLE_DIVISOR = 100;

@@ -171,11 +171,14 @@ final class RelaySession {
             RoundPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, boolean settledAny) {
         Map<Optional<PartitionId>, List<OutboxRow>> parts =
                 rows.stream().collect(Collectors.groupingBy(row -> Optional.ofNullable(row.lane())));
-        Set<Lane> targets = plan.route(
-                rows,
-                readLanes.stream()
-                        .filter(id -> !isFull(parts.getOrDefault(Optional.of(id), List.of())))
-                        .toList());
+        List<PartitionId> readToEnd = readLanes.stream()
+                .filter(id -> !isFull(parts.getOrDefault(Optional.of(id), List.of())))
+                .toList();
+        List<OutboxRow> main = parts.getOrDefault(Optional.empty(), List.of());
+        // A long lane must lose rows faster than the main queue refills it, or every row of a backlog would pass
+        // through it.
+        int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;
+        Set<Lane> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
         boolean more = parts.values().stream().anyMatch(RelaySession::isFull) || readLanes.size() == READ_LANES_MAX;
         long now = environment.clock().monotonicNanos();
         CompletionStage<Void> sent = targets.isEmpty()

@@ -17,13 +17,18 @@ import java.util.List;
  * @param application a role with only the documented grant
  */
 record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
-    /** Creates an application's database, and installs the functions as a role without special rights. */
-    static OutboxDatabase create(PostgresAccess admin, String name) {
+    /** Creates an empty database, and returns its owner, a role without special rights. */
+    static PostgresAccess createEmpty(PostgresAccess admin, String name) {
         run(
                 admin,
                 "CREATE ROLE " + name + " LOGIN PASSWORD '" + name + "-secret'",
                 "CREATE DATABASE " + name + " OWNER " + name);
-        PostgresAccess owner = new PostgresAccess(admin.url().replaceFirst("[^/]*$", name), name, name + "-secret");
+        return new PostgresAccess(admin.url().replaceFirst("[^/]*$", name), name, name + "-secret");
+    }
+
+    /** Creates an application's database, and installs the functions as its owner. */
+    static OutboxDatabase create(PostgresAccess admin, String name) {
+        PostgresAccess owner = createEmpty(admin, name);
         try (Connection connection = owner.connect()) {
             InstallScript.install(connection);
         } catch (SQLException e) {

@@ -37,12 +37,19 @@ class OutboxNodeTest {
     void relaysBothKindsOfDatabase() {
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("outbox-postgres"))) {
             PostgresAccess admin = postgres.access();
-            OutboxDatabase shop = OutboxDatabase.create(admin, "shop");
+            PostgresAccess owner = OutboxDatabase.createEmpty(admin, "shop");
             Map<String, String> settings = new HashMap<>(admin.nodeSettings());
-            settings.put("rowlock.outbox.sources.shop.url", shop.owner().url());
-            settings.put("rowlock.outbox.sources.shop.username", shop.owner().user());
-            settings.put("rowlock.outbox.sources.shop.password", shop.owner().password());
+            settings.put("rowlock.outbox.sources.shop.url", owner.url());
+            settings.put("rowlock.outbox.sources.shop.username", owner.user());
+            settings.put("rowlock.outbox.sources.shop.password", owner.password());
             try (RowlockProcess node = TestServers.node("outbox", settings)) {
+                String url = owner.url() + "?password=" + owner.password();
+                assertThat(node.run("install-sql", url, "--username", owner.user())
+                                .expectSuccess()
+                                .out())
+                        .startsWith("Installed the schema rowlock in " + owner.url())
+                        .doesNotContain(owner.password());
+                OutboxDatabase shop = OutboxDatabase.withApplication(admin, owner, "shop_app");
                 node.start();
                 OutboxDatabase cluster = OutboxDatabase.withApplication(admin, admin, "service");
                 produce(cluster, "events", 1, 2);
@@ -55,8 +62,7 @@ class OutboxNodeTest {
                 assertThatThrownBy(() -> cluster.run("TABLE rowlock.entry")).hasMessageStartingWith("42501");
                 assertThatThrownBy(() -> OutboxDatabase.run(admin, InstallScript.text()))
                         .hasMessageContaining("belongs to a Rowlock cluster");
-                assertThat(node.standardOutput() + node.standardError())
-                        .doesNotContain(shop.owner().password());
+                assertThat(node.standardOutput() + node.standardError()).doesNotContain(owner.password());
             }
         }
     }
