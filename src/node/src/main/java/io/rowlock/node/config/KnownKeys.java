@@ -122,10 +122,11 @@ final class KnownKeys {
         }
         Pattern listener = Pattern.compile("ROWLOCK_LISTENERS_.+_("
                 + toVariable(LISTENER_KEYS.replace('|', '\u0001')).replace('\u0001', '|') + ")");
-        return listener.matcher(variable).matches()
-                        || SOURCE_VARIABLE.matcher(variable).matches()
-                ? variable
-                : null;
+        return listener.matcher(variable).matches() || isSourceVariable(variable) ? variable : null;
+    }
+
+    static boolean isSourceVariable(String variable) {
+        return SOURCE_VARIABLE.matcher(variable).matches();
     }
 
     static String toVariable(String key) {

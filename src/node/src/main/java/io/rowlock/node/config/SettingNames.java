@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,10 @@ final class SettingNames {
     private void checkVariable(String name, String value, @Nullable Path file) {
         String subject = "The environment variable " + name + (file == null ? "" : " in " + file);
         String variable = KnownKeys.toVariable(name);
+        if (KnownKeys.isSourceVariable(variable) && !setsAKnownKey(variable) && !isReferenced(name)) {
+            warnings.accept(
+                    subject + " is ignored: name the source with letters and digits only, or set its url in a file");
+        }
         boolean rowlocks = variable.startsWith("ROWLOCK_") && KnownKeys.ofVariable(variable) == null;
         if ((!rowlocks && !name.startsWith("KAFKA_")) || isReferenced(name)) {
             return;
@@ -106,6 +111,15 @@ final class SettingNames {
             warnings.accept(subject + " is ignored: it is not a Rowlock setting"
                     + (injected ? "" : KnownKeys.variableHint(variable)));
         }
+    }
+
+    /** An underscore in a variable means a dot, unless another configuration source has the key with a hyphen or an underscore. */
+    private boolean setsAKnownKey(String variable) {
+        String prefix = variable.substring(0, variable.lastIndexOf('_'));
+        return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
+                .filter(KnownKeys::isKnown)
+                .map(KnownKeys::toVariable)
+                .anyMatch(known -> known.substring(0, known.lastIndexOf('_')).equals(prefix));
     }
 
     private boolean isReferenced(String name) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.sql.SourceSettings;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -59,6 +61,39 @@ class NodeConfigReaderTest {
         assertThatThrownBy(() -> read(Administrator.USERNAME, "a;User:b")).hasMessageContaining("without a semicolon");
         assertThatThrownBy(() -> read(Administrator.USERNAME, "ANONYMOUS"))
                 .hasMessageContaining("other than ANONYMOUS");
+    }
+
+    @Test
+    void variablesDefineAnOutboxSource() {
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_URL", "jdbc:postgresql://db/shop");
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_USERNAME", "owner");
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_PASSWORD", "se,cret");
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_PRINCIPAL", "User:shop");
+        assertThat(read().settings().outboxSources())
+                .containsExactly(new SourceSettings(
+                        "shop", "jdbc:postgresql://db/shop", "owner", "se,cret", Principal.user("shop")));
+        assertThat(read().warnings()).isEmpty();
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_PRINCIPAL", "shop");
+        assertThatThrownBy(this::read).hasMessageContaining("a principal such as User:shop");
+    }
+
+    @Test
+    void aVariableCompletesAnOutboxSourceWithAHyphen() {
+        environment.put("ROWLOCK_OUTBOX_SOURCES_MY_SHOP_PASSWORD", "secret");
+        assertThat(read("rowlock.outbox.sources.my-shop.url", "jdbc:postgresql://db/shop")
+                        .outboxSources())
+                .containsExactly(new SourceSettings("my-shop", "jdbc:postgresql://db/shop", null, "secret", null));
+        assertThat(read().warnings()).isEmpty();
+    }
+
+    @Test
+    void warnsOfAVariableThatNamesNoOutboxSource() {
+        environment.put("ROWLOCK_OUTBOX_SOURCES_MY_SHOP_URL", "jdbc:postgresql://db/shop");
+        assertThat(read().settings().outboxSources()).isEmpty();
+        assertThat(read().warnings())
+                .singleElement()
+                .asString()
+                .contains("ROWLOCK_OUTBOX_SOURCES_MY_SHOP_URL is ignored");
     }
 
     @Test
