@@ -16,6 +16,7 @@
     <kafka.peer.version>4.4.0</kafka.peer.version>
     <!-- Connect's file connectors and MirrorMaker 2, each a plug-in with the client library that it was built for. The registry has no 4.4.0 of them. -->
     <connect-file.version>4.3.1</connect-file.version>
+    <debezium.version>3.7.1.Final</debezium.version>
   </properties>
 
   <dependencies>
@@ -111,6 +112,26 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
                   <version>${connect-file.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- Not part of the build: DebeziumPlugin runs it on demand. -->
+          <execution>
+            <id>debezium</id>
+            <phase>none</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/debezium</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-connector-postgres</artifactId>
+                  <version>${debezium.version}</version>
+                  <type>tar.gz</type>
+                  <classifier>plugin</classifier>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -42,7 +42,9 @@ public final class KafkaTool {
                 arguments);
     }
 
-    static List<String> command(List<String> jvmOptions, String classPath, String mainClass, List<String> arguments) {
+    /** The command line of a main class with the given JVM options. */
+    public static List<String> command(
+            List<String> jvmOptions, String classPath, String mainClass, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
         command.addAll(jvmOptions);
         command.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", classPath, mainClass));
