@@ -5,6 +5,7 @@ import io.rowlock.bench.comparison.ComparisonOptions;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
+import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
@@ -32,6 +33,7 @@ public final class Bench {
                 case "compact" -> CompactionBenchmark.run(rest);
                 case "failover" -> FailoverBenchmark.run(rest);
                 case "groups" -> IdleGroupsBenchmark.run(rest);
+                case "outbox" -> OutboxBenchmark.run(rest);
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
                 case "security" -> SecurityBenchmark.run(rest);
@@ -55,6 +57,7 @@ public final class Bench {
                 FailoverBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
+                OutboxBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
                 SyncBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
