@@ -29,8 +29,9 @@ public enum AcceptedDifference {
                     && d.rowlock().equals("zero")),
     INTERNAL_TOPICS(
             "No internal topics",
-            "committed offsets are stored in PostgreSQL",
-            d -> d.element().matches("(\\d+:)?__consumer_offsets(/.*)?") && isAbsent(d.rowlock())),
+            "committed offsets and transactions are stored in PostgreSQL",
+            d -> d.element().matches("(\\d+:|.*/)?__(consumer_offsets|transaction_state)(/.*)?")
+                    && isAbsent(d.rowlock())),
     NAMED_TWICE(
             "DescribeGroups and OffsetFetch return one result for an entry that the request repeats",
             "a small request must not cause a large response, and clients look results up by name",
@@ -70,6 +71,25 @@ public enum AcceptedDifference {
                     && d.path().endsWith("log_append_time_ms")
                     && d.kafka().matches("\\d+")
                     && d.rowlock().equals("-1")),
+    LOG_START_OF_REJECTED(
+            "Produce returns the log start offset also for a batch that the transaction coordinator rejects",
+            "Kafka returns -1, and the real offset for other rejected batches; clients read it only after `UNKNOWN_PRODUCER_ID`",
+            d -> d.api().equals("Produce")
+                    && d.path().endsWith("log_start_offset")
+                    && d.kafka().equals("-1")),
+    FIRST_OFFSET_PENDING(
+            "OffsetFetch for all topics with `RequireStable` returns `UNSTABLE_OFFSET_COMMIT` for a partition whose first offset is pending",
+            "Kafka omits the partition, although its transaction may be about to commit",
+            d -> d.api().equals("OffsetFetch")
+                    && isAbsent(d.kafka())
+                    && d.rowlock().contains("error_code=88")
+                    && !d.rowlock().contains("error_code=0")),
+    OPERATOR_MARKERS(
+            "WriteTxnMarkers only aborts, and only transactions that the coordinator does not know",
+            "a marker in one partition of a running transaction would tear it; use `forceTerminateTransaction`",
+            d -> d.api().equals("WriteTxnMarkers")
+                    && d.kafka().equals("NONE")
+                    && d.rowlock().matches("INVALID_TXN_STATE|INVALID_REQUEST")),
     LAST_SEEN(
             "DescribeProducers returns the time of a producer's last write",
             "Kafka returns the largest timestamp of the last batch, which the producer can choose freely",

@@ -47,9 +47,12 @@ final class AclGenerator {
                 .forEach(sequence::add);
     }
 
-    static List<Request> sequence(long seed, int steps, ServedVersions versions) {
-        List<Request> plain = Generator.sequence(seed, steps, versions);
+    /** @param granted whether users begin with all rights, so that long flows get far before an ACL denies a step */
+    static List<Request> sequence(long seed, ServedVersions versions, List<Request> plain, boolean granted) {
         AclGenerator generator = new AclGenerator(seed, versions, plain);
+        if (granted) {
+            generator.grantAll();
+        }
         generator.createAcls(generator.chance.of(4, 12, 30));
         boolean waiting = false;
         for (Request request : plain.subList(Generator.SETUP_REQUESTS, plain.size())) {
@@ -63,9 +66,8 @@ final class AclGenerator {
         return generator.sequence;
     }
 
-    /** One request in every version of every API, from users that have no rights. */
-    static List<Request> everyVersionWithoutRights(long seed, ServedVersions versions) {
-        List<Request> plain = Generator.everyVersion(seed, versions);
+    /** The requests of {@code plain} and every version of {@link #APIS}, from users that have no rights. */
+    static List<Request> withoutRights(long seed, ServedVersions versions, List<Request> plain) {
         AclGenerator generator = new AclGenerator(seed, versions, plain);
         generator.sequence.addAll(plain.subList(Generator.SETUP_REQUESTS, plain.size()));
         for (ApiKeys api : APIS) {
@@ -91,6 +93,24 @@ final class AclGenerator {
             ApiKeys api = APIS.get(chance.below(APIS.size()));
             add(api, chance.of("a", "b", SUPER_USER), body(api));
         }
+    }
+
+    /** Grants all rights on each type of resource, except perhaps one. */
+    private void grantAll() {
+        List<ResourceType> types = List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID);
+        int omitted = chance.below(2 * types.size());
+        List<?> acls = types.stream()
+                .filter(type -> types.indexOf(type) != omitted)
+                .map(type -> Map.of(
+                        "resource_type", type.code(),
+                        "resource_name", "*",
+                        "resource_pattern_type", PatternType.LITERAL.code(),
+                        "principal", "User:*",
+                        "host", "*",
+                        "operation", AclOperation.ALL.code(),
+                        "permission_type", AclPermissionType.ALLOW.code()))
+                .toList();
+        add(ApiKeys.CREATE_ACLS, SUPER_USER, Map.of("creations", acls));
     }
 
     private void createAcls(int count) {
@@ -131,12 +151,18 @@ final class AclGenerator {
     }
 
     private Map<String, Object> acl() {
-        ResourceType type = chance.of(ResourceType.TOPIC, ResourceType.TOPIC, ResourceType.GROUP, ResourceType.CLUSTER);
+        ResourceType type = chance.of(
+                ResourceType.TOPIC,
+                ResourceType.TOPIC,
+                ResourceType.GROUP,
+                ResourceType.CLUSTER,
+                ResourceType.TRANSACTIONAL_ID);
         boolean prefixed = type != ResourceType.CLUSTER && chance.in(4);
         Object name = switch (type) {
             case TOPIC ->
                 Ref.topic(prefixed ? chance.of("t", "t0", "") : chance.of("t0", "t0", "t1", "t2", "t3", "t4"));
             case GROUP -> Ref.group(prefixed ? chance.of("g", "s") : chance.of("g0", "g1", "simple"));
+            case TRANSACTIONAL_ID -> Ref.transaction(prefixed ? "x" : chance.of("x0", "x1"));
             default -> "kafka-cluster";
         };
         AclOperation operation = chance.in(2)

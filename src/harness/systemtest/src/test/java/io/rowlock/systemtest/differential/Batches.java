@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
@@ -62,12 +63,12 @@ record Batches(List<Batch> batches) {
         }
     }
 
-    /** One batch; {@code producerId} is a number or a {@link Ref}. */
+    /** One batch; {@code producerId}, {@code epoch} and {@code sequence} are each a number or a {@link Ref}. */
     record Batch(
             CompressionType compression,
             Object producerId,
-            int epoch,
-            int sequence,
+            Object epoch,
+            Object sequence,
             boolean transactional,
             List<Item> items,
             Damage damage) {}
@@ -83,25 +84,30 @@ record Batches(List<Batch> batches) {
     }
 
     private static ByteBuffer bytes(Batch batch, UnaryOperator<@Nullable Object> values) {
-        Object producerId = values.apply(batch.producerId());
-        long producer = producerId instanceof Number number ? number.longValue() : RecordBatch.NO_PRODUCER_ID;
+        long producer = number(batch.producerId(), values).longValue();
+        short epoch = number(batch.epoch(), values).shortValue();
+        int sequence = number(batch.sequence(), values).intValue();
         MemoryRecords records = MemoryRecords.withRecords(
                 RecordBatch.MAGIC_VALUE_V2,
                 0L,
                 Compression.of(batch.compression()).build(),
                 TimestampType.CREATE_TIME,
                 producer,
-                (short) Math.max(0, batch.epoch()),
-                Math.max(0, batch.sequence()),
+                (short) Math.max(0, epoch),
+                Math.max(0, sequence),
                 RecordBatch.NO_PARTITION_LEADER_EPOCH,
                 batch.transactional(),
                 batch.items().stream().map(Item::record).toArray(SimpleRecord[]::new));
         ByteBuffer source = records.buffer().duplicate();
         ByteBuffer copy = ByteBuffer.allocate(source.remaining()).put(source).flip();
         // Kafka's own builder rejects negative values.
-        copy.putShort(EPOCH_AT, (short) batch.epoch());
-        copy.putInt(SEQUENCE_AT, batch.sequence());
+        copy.putShort(EPOCH_AT, epoch);
+        copy.putInt(SEQUENCE_AT, sequence);
         return damaged(copy, batch.damage() == Damage.NONE ? Damage.CHECKSUM_ANEW : batch.damage());
+    }
+
+    private static Number number(Object value, UnaryOperator<@Nullable Object> values) {
+        return (Number) Objects.requireNonNull(values.apply(value));
     }
 
     private static ByteBuffer damaged(ByteBuffer batch, Damage damage) {
@@ -162,7 +168,7 @@ record Batches(List<Batch> batches) {
         tree.put("size", batch.sizeInBytes());
         tree.put("compression", batch.compressionType().name);
         tree.put("timestamp_type", batch.timestampType().name);
-        boolean stamped = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        boolean stamped = batch.timestampType() == TimestampType.LOG_APPEND_TIME || batch.isControlBatch();
         tree.put("max_timestamp", stamped ? "the broker's" : batch.maxTimestamp());
         tree.put("producer_id", batch.producerId());
         tree.put("producer_epoch", batch.producerEpoch());

@@ -3,6 +3,7 @@ package io.rowlock.systemtest.differential;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
@@ -47,10 +48,11 @@ final class Bindings {
             return bound;
         }
         return switch (ref.kind()) {
-            case TOPIC, GROUP -> prefix + ref.name();
+            case TOPIC, GROUP, TRANSACTION -> prefix + ref.name();
             case TOPIC_ID -> NOBODYS_TOPIC;
             case MEMBER_ID -> "";
-            case GENERATION -> 0;
+            case GENERATION, PRODUCER_EPOCH, PREVIOUS_EPOCH -> 0;
+            case NEXT_SEQUENCE, LAST_SEQUENCE -> values.getOrDefault(inEpoch(ref.kind(), ref.name()), 0);
             case PRODUCER_ID -> NOBODYS_PRODUCER;
             case SESSION_ID -> NOBODYS_SESSION;
             case SESSION_EPOCH -> 1;
@@ -67,7 +69,8 @@ final class Bindings {
                 }
             }
             case JOIN_GROUP -> joined(request, answer);
-            case INIT_PRODUCER_ID -> producer(request, answer);
+            case INIT_PRODUCER_ID, END_TXN -> producer(request, answer);
+            case PRODUCE -> produced(request, answer);
             case FETCH -> session(request, answer);
             default -> {
                 // Brings nothing to refer to.
@@ -105,9 +108,30 @@ final class Bindings {
 
     private void producer(Request request, Map<String, Object> answer) {
         if (isZero(answer.get("error_code")) && answer.get("producer_id") instanceof Long id && id >= 0) {
-            values.put(new Ref(Ref.Kind.PRODUCER_ID, request.label()), id);
-            name("producer_id", id, request.label());
+            String producer = request.body().get("transactional_id") instanceof Ref ref ? ref.name() : request.label();
+            values.put(new Ref(Ref.Kind.PRODUCER_ID, producer), id);
+            name("producer_id", id, producer);
+            Object epoch = Objects.requireNonNull(answer.get("producer_epoch"));
+            Object previous = values.put(new Ref(Ref.Kind.PRODUCER_EPOCH, producer), epoch);
+            if (previous != null && !previous.equals(epoch)) {
+                values.put(new Ref(Ref.Kind.PREVIOUS_EPOCH, producer), previous);
+            }
         }
+    }
+
+    private void produced(Request request, Map<String, Object> answer) {
+        if (!request.label().isEmpty() && answer.toString().contains("error_code=0,")) {
+            Ref next = inEpoch(Ref.Kind.NEXT_SEQUENCE, request.label());
+            int sequence = (Integer) values.getOrDefault(next, 0);
+            values.put(inEpoch(Ref.Kind.LAST_SEQUENCE, request.label()), sequence);
+            values.put(next, sequence + 1);
+        }
+    }
+
+    /** Each epoch has its own sequence numbers. */
+    private Ref inEpoch(Ref.Kind kind, String name) {
+        String[] parts = name.split("/", -1);
+        return new Ref(kind, parts[0] + "/" + parts[1] + "@" + resolve(new Ref(Ref.Kind.valueOf(parts[2]), parts[0])));
     }
 
     private void session(Request request, Map<String, Object> answer) {

@@ -129,7 +129,11 @@ final class BrokerPair implements AutoCloseable {
                 7,
                 Map.of("group_id", "any", "topics", List.of(Map.of("name", "any", "partition_indexes", List.of(0)))));
         Request producer = request(ApiKeys.INIT_PRODUCER_ID, 4, identity());
-        for (Request request : List.of(find, commits, producer)) {
+        Request findForTransaction = request(ApiKeys.FIND_COORDINATOR, 3, Map.of("key", "any", "key_type", 1));
+        Map<String, Object> transactional = identity();
+        transactional.put("transactional_id", "any");
+        Request init = request(ApiKeys.INIT_PRODUCER_ID, 4, transactional);
+        for (Request request : List.of(find, commits, producer, findForTransaction, init)) {
             awaitSuccess(kafka, request);
             awaitSuccess(rowlock, request);
         }

@@ -21,6 +21,11 @@ final class Chance {
         naughty = in(3);
     }
 
+    /** Makes {@link #oddly} choose valid values until the next decision. */
+    void behave() {
+        naughty = false;
+    }
+
     /** Whether the current request may contain invalid values. */
     boolean isNaughty() {
         return naughty;

@@ -22,6 +22,7 @@ final class Comparison {
      * order does.
      */
     private static final List<String> KEYS = List.of(
+            "transactional_id",
             "name",
             "topic",
             "topic_name",
@@ -50,7 +51,8 @@ final class Comparison {
             Set.of("DescribeTopicPartitions topics[]", "DescribeTopicPartitions topics[].partitions[]");
 
     /** The time at which a broker did something. */
-    private static final Set<String> OWN_TIMES = Set.of("log_append_time_ms", "last_timestamp", "timestamp");
+    private static final Set<String> OWN_TIMES =
+            Set.of("log_append_time_ms", "last_timestamp", "timestamp", "transaction_start_time_ms");
 
     private static final long FIRST_OWN_TIME = 1_780_000_000_000L;
 
@@ -112,7 +114,8 @@ final class Comparison {
         Map<String, Object> elements = new LinkedHashMap<>();
         int place = 0;
         for (Object each : list) {
-            String key = key(each, bindings);
+            boolean inSet = request.api() == ApiKeys.DESCRIBE_TRANSACTIONS && each instanceof Integer;
+            String key = inSet ? each.toString() : key(each, bindings);
             boolean ordered = ORDERED.contains(request.api().name + " " + path) && !key.startsWith("__");
             if (key.isEmpty() || ordered) {
                 key = place + (key.isEmpty() ? "" : ":" + key);
@@ -149,12 +152,16 @@ final class Comparison {
         return whole;
     }
 
-    /** Leftovers of other runs are ignored in a response: groups live as long as their members' sessions. */
+    /** Leftovers of other runs are ignored in a response: groups and transactional ids outlive their run. */
     private boolean isOfThisRun(Object element, Bindings bindings) {
-        if (request.api() != ApiKeys.LIST_GROUPS || !(element instanceof Map<?, ?> group)) {
+        if (!(element instanceof Map<?, ?> listed)) {
             return true;
         }
-        return group.get("group_id") instanceof String id && bindings.isLocal(id);
+        return switch (request.api()) {
+            case LIST_GROUPS -> bindings.isLocal(String.valueOf(listed.get("group_id")));
+            case LIST_TRANSACTIONS -> bindings.isLocal(String.valueOf(listed.get("transactional_id")));
+            default -> true;
+        };
     }
 
     private static String key(Object element, Bindings bindings) {

@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Sends sequences to both brokers and compares the responses. Used by one thread. */
 final class DifferentialRun {
-    /** The authorization errors of topics, groups and the cluster. */
-    private static final Pattern DENIAL = Pattern.compile("error_code=(29|30|31)\\b");
+    /** The authorization errors of topics, groups, the cluster and transactional ids. */
+    private static final Pattern DENIAL = Pattern.compile("error_code=(29|30|31|53)\\b");
+
+    private static final Pattern CONCURRENT_TRANSACTIONS = Pattern.compile("error_code=51\\b");
 
     private final Peer kafka;
     private final Peer rowlock;
@@ -111,6 +114,9 @@ final class DifferentialRun {
         if (request.changesMetadata()) {
             settling.await(request);
         }
+        if (request.endsTransaction()) {
+            settling.awaitMarkers(request);
+        }
         for (Request waiting : List.copyOf(parked.values())) {
             if (kafka.hasAnswered(waiting) || rowlock.hasAnswered(waiting)) {
                 collect(waiting.actor());
@@ -127,11 +133,11 @@ final class DifferentialRun {
 
     private void compare(Request request) {
         compared.merge(request.api().name + " v" + request.version(), 1, Integer::sum);
-        Map<String, Object> expected = kafka.receive(request);
+        Map<String, Object> expected = receive(kafka, request);
         if (DENIAL.matcher(expected.toString()).find()) {
             denied.add(request.api());
         }
-        List<Difference> first = differences(request, expected, rowlock.receive(request));
+        List<Difference> first = differences(request, expected, receive(rowlock, request));
         // A read may not show the latest change yet.
         boolean repeat = request.isReadOnly()
                 && !request.changesMetadata()
@@ -149,6 +155,14 @@ final class DifferentialRun {
         if (!unexplained.isEmpty()) {
             findings.add(new Finding(request, unexplained));
         }
+    }
+
+    /** Repeats a request that met the end of a transaction, as every client does. */
+    private static Map<String, Object> receive(Peer peer, Request request) {
+        Predicate<Map<String, Object>> isFinal = response ->
+                !CONCURRENT_TRANSACTIONS.matcher(response.toString()).find();
+        Map<String, Object> first = peer.receive(request);
+        return isFinal.test(first) ? first : Settling.settled(() -> peer.exchange(request), isFinal);
     }
 
     private static List<Difference> unexplained(List<Difference> differences) {

@@ -43,8 +43,11 @@ class DifferentialTest {
                     .containsAll(expectedDifferences(false));
             assertThat(findings(run, EdgeCases.sequence())).as("edge cases").isEmpty();
             check(run, FIRST, Generator.everyVersion(FIRST, versions));
+            check(run, FIRST, Generator.everyTransaction(FIRST, versions, false));
+            check(run, FIRST, Generator.everyTransaction(FIRST, versions, true));
             for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
                 check(run, seed, Generator.sequence(seed, STEPS, versions));
+                check(run, seed, Generator.transactions(seed, STEPS, versions));
             }
             System.out.println("compared " + run.compared());
             System.out.println("accepted " + run.accepted());
@@ -62,14 +65,26 @@ class DifferentialTest {
             ServedVersions versions = ServedVersions.of(pair.kafka(), pair.rowlock());
             assertThat(findings(run, KnownDifferences.denied())).isEmpty();
             assertThat(run.accepted().keySet()).containsAll(expectedDifferences(true));
-            check(run, FIRST, AclGenerator.everyVersionWithoutRights(FIRST, versions));
+            check(run, FIRST, AclGenerator.withoutRights(FIRST, versions, Generator.everyVersion(FIRST, versions)));
+            check(
+                    run,
+                    FIRST,
+                    AclGenerator.withoutRights(FIRST, versions, Generator.everyTransaction(FIRST, versions, true)));
             for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-                check(run, seed, AclGenerator.sequence(seed, STEPS, versions));
+                check(
+                        run,
+                        seed,
+                        AclGenerator.sequence(seed, versions, Generator.sequence(seed, STEPS, versions), false));
+                check(
+                        run,
+                        seed,
+                        AclGenerator.sequence(seed, versions, Generator.transactions(seed, STEPS, versions), true));
             }
             System.out.println("compared with ACLs " + run.compared());
             assertThat(run.compared().keySet()).containsAll(compared(versions));
             assertThat(run.denied())
                     .contains(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.JOIN_GROUP)
+                    .containsAll(TransactionRequests.APIS)
                     .containsAll(AclGenerator.APIS);
         }
     }

@@ -93,9 +93,66 @@ final class Generator {
         return generator.sequence;
     }
 
+    /** Valid transactions that end in each way, in one protocol, and then every version of every transaction API. */
+    static List<Request> everyTransaction(long seed, ServedVersions versions, boolean v2) {
+        Generator generator = new Generator(seed, versions);
+        generator.begin();
+        TransactionFlow flow = generator.transactionFlow("x0", v2);
+        for (TransactionFlow.Ending ending : TransactionFlow.Ending.values()) {
+            flow.write();
+            flow.observe();
+            flow.end(ending);
+            flow.observe();
+        }
+        TransactionRequests requests = new TransactionRequests(generator.chance, "x0");
+        for (ApiKeys api : TransactionRequests.APIS) {
+            for (int version = versions.lowest(api); version <= versions.highest(api); version++) {
+                generator.sequence.add(requests.any(api, version));
+            }
+        }
+        return generator.sequence;
+    }
+
+    /** The interleaved transactions of 2 producers, with invalid and unrelated requests between them. */
+    static List<Request> transactions(long seed, int steps, ServedVersions versions) {
+        Generator generator = new Generator(seed, versions);
+        Chance chance = generator.chance;
+        generator.begin();
+        TransactionFlow first = generator.transactionFlow("x0", false);
+        TransactionFlow second = generator.transactionFlow("x1", true);
+        if (chance.in(2)) {
+            new GroupFlow(chance, "g0", generator::version, generator.sequence).add();
+        }
+        while (generator.sequence.size() < steps) {
+            TransactionFlow flow = chance.of(first, second);
+            chance.behave();
+            switch (chance.below(8)) {
+                case 0, 1 -> flow.write();
+                case 2 -> flow.end(chance.of(TransactionFlow.Ending.values()));
+                case 3 -> flow.observe();
+                case 4 -> generator.next();
+                default -> {
+                    chance.drawMood();
+                    flow.stray();
+                }
+            }
+        }
+        chance.behave();
+        first.observe();
+        return generator.sequence;
+    }
+
     /** The APIs that are compared in this build. */
     static Set<ApiKeys> compared() {
-        return COMPARED;
+        Set<ApiKeys> all = EnumSet.copyOf(COMPARED);
+        all.addAll(TransactionRequests.APIS);
+        return all;
+    }
+
+    private TransactionFlow transactionFlow(String id, boolean v2) {
+        TransactionFlow flow = new TransactionFlow(chance, versions, sequence, id, v2);
+        flow.init();
+        return flow;
     }
 
     private void begin() {

@@ -16,6 +16,7 @@ final class KnownDifferences {
     private KnownDifferences() {}
 
     static List<Request> sequence() {
+        TransactionRequests transactions = new TransactionRequests(new Chance(0), "x0");
         return List.of(
                 create("t0", false, "retention.ms", "1000000000000"),
                 create("t4", true, "retention.ms", "1000000000000"),
@@ -54,7 +55,13 @@ final class KnownDifferences {
                         Map.of("resource_type", 99, "resource_name", "of an unknown type")),
                 request(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 1, Map.of()),
                 commit(),
-                // The last one: from here on the logs differ.
+                transactions.init(4, false),
+                transactions.produce(11, 0, false),
+                transactions.produce(12, 0, false),
+                pendingOffset(),
+                request(ApiKeys.OFFSET_FETCH, 7, Map.of("group_id", Ref.group("pending"), "require_stable", true)),
+                transactions.abortMarker(1, "t0", 0),
+                // The last one: it ends the comparison.
                 request(ApiKeys.INIT_PRODUCER_ID, "p1", 4, Map.of("producer_id", -1, "producer_epoch", -1)),
                 produce("t0", 1, batch(new Ref(Ref.Kind.PRODUCER_ID, "p1"), 5, Damage.NONE)));
     }
@@ -125,6 +132,19 @@ final class KnownDifferences {
                 ApiKeys.DESCRIBE_CONFIGS,
                 4,
                 Map.of("resources", List.of(resources), "include_synonyms", true, "include_documentation", true));
+    }
+
+    private static Request pendingOffset() {
+        return request(
+                ApiKeys.TXN_OFFSET_COMMIT,
+                5,
+                Map.of(
+                        "transactional_id", Ref.transaction("x0"),
+                        "producer_id", new Ref(Ref.Kind.PRODUCER_ID, "x0"),
+                        "group_id", Ref.group("pending"),
+                        "generation_id_or_member_epoch", -1,
+                        "topics",
+                                List.of(Map.of("name", TOPIC, "partitions", List.of(Map.of("committed_offset", 1))))));
     }
 
     private static Request commit() {

@@ -17,7 +17,17 @@ record Ref(Kind kind, String name) {
         MEMBER_ID,
         /** The generation that a group last returned to any member. */
         GENERATION,
+        /** A transactional id in this run. */
+        TRANSACTION,
         PRODUCER_ID,
+        /** The epoch that a transactional id last received. */
+        PRODUCER_EPOCH,
+        /** The epoch that it had before. */
+        PREVIOUS_EPOCH,
+        /** The sequence number of a transactional producer's next record in a partition, {@code id/partition/kind of epoch}. */
+        NEXT_SEQUENCE,
+        /** That of its last record, or 0. */
+        LAST_SEQUENCE,
         /** The fetch session that a name was last used for. */
         SESSION_ID,
         /** The next epoch of that session. */
@@ -30,6 +40,10 @@ record Ref(Kind kind, String name) {
 
     static Ref group(String name) {
         return new Ref(Kind.GROUP, name);
+    }
+
+    static Ref transaction(String name) {
+        return new Ref(Kind.TRANSACTION, name);
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * One request of a sequence, with {@link Ref}s in place of what the brokers choose.
  *
  * @param actor the sender, on a connection of its own and with this client id
- * @param label the name under which the response's value is stored (a producer id, a fetch session), or empty
+ * @param label the name under which the response's value is stored (a producer id, a sequence, a fetch session), or empty
  * @param waits whether the response may depend on another actor's request
  * @param body field names to values: numbers, strings, booleans, byte arrays, lists, maps, {@link Ref}s,
  *     {@link Batches}, null
@@ -35,6 +35,8 @@ record Request(ApiKeys api, short version, String actor, String label, boolean w
                     LIST_GROUPS,
                     DESCRIBE_LOG_DIRS,
                     DESCRIBE_PRODUCERS,
+                    DESCRIBE_TRANSACTIONS,
+                    LIST_TRANSACTIONS,
                     LIST_PARTITION_REASSIGNMENTS,
                     API_VERSIONS -> true;
             default -> false;
@@ -56,6 +58,12 @@ record Request(ApiKeys api, short version, String actor, String label, boolean w
             case METADATA -> Boolean.TRUE.equals(body.get("allow_auto_topic_creation")) || version < 4;
             default -> false;
         };
+    }
+
+    /** Whether the request may end a transaction, whose markers are written after the response. */
+    boolean endsTransaction() {
+        return (api == ApiKeys.END_TXN || api == ApiKeys.INIT_PRODUCER_ID)
+                && body.get("transactional_id") instanceof Ref;
     }
 
     @Override

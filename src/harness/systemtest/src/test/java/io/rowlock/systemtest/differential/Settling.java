@@ -70,6 +70,18 @@ final class Settling {
         }
     }
 
+    /** Waits until neither broker has a decided transaction of this id whose markers are missing. */
+    void awaitMarkers(Request ending) {
+        List<Object> ids = List.of(Objects.requireNonNull(ending.body().get("transactional_id")));
+        Request describe = new Request(
+                ApiKeys.DESCRIBE_TRANSACTIONS, (short) 0, ACTOR, "", false, Map.of("transactional_ids", ids));
+        for (Peer peer : List.of(kafka, rowlock)) {
+            Wait.until(
+                    "the markers are written",
+                    () -> !peer.exchange(describe).toString().contains("transaction_state=Prepare"));
+        }
+    }
+
     private boolean agree(Request request) {
         Map<String, Object> left = kafka.exchange(request);
         Map<String, Object> right = rowlock.exchange(request);

@@ -139,7 +139,7 @@ final class Suppliers {
                 () -> chance.oddly(() -> chance.of("classic", "Classic", "consumer"), "bogus", ""));
         filler.supply("FindCoordinator.key", words::group);
         filler.supply("FindCoordinator.coordinator_keys[]", words::group);
-        filler.supply("FindCoordinator.key_type", () -> chance.oddly(() -> 0, 5, -1));
+        filler.supply("FindCoordinator.key_type", () -> chance.oddly(() -> chance.of(0, 0, 1), 5, -1));
         filler.supply("LeaveGroup.members.reason", () -> chance.ofOrNull("", "done"));
     }
 
