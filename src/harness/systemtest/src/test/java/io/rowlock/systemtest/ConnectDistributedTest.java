@@ -108,21 +108,12 @@ class ConnectDistributedTest {
         worker.awaitServing();
         for (ConnectedFile file : files) {
             file.append(1_000);
-            create(worker, file.sourceConnector(), file.sourceConfig());
-            create(worker, file.sinkConnector(), file.sinkConfig());
+            worker.create(file.sourceConnector(), file.sourceConfig());
+            worker.create(file.sinkConnector(), file.sinkConfig());
         }
         files.forEach(ConnectedFile::awaitAll);
         files.forEach(ConnectedFile::assertSame);
         assertThat(worker.errors()).isEmpty();
-    }
-
-    private static void create(ConnectWorker worker, String name, Map<String, String> config) {
-        String settings = config.entrySet().stream()
-                .map(setting -> "\"" + setting.getKey() + "\":\"" + setting.getValue() + "\"")
-                .collect(Collectors.joining(","));
-        assertThat(worker.ask("PUT", "/connectors/" + name + "/config", "{" + settings + "}"))
-                .contains("\"name\":\"" + name + "\"");
-        worker.awaitRunning(name);
     }
 
     private static void internalTopicsAreAsConnectWantsThem() {

@@ -1,5 +1,7 @@
 package io.rowlock.systemtest;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /** A worker of Kafka Connect, as a process with a REST port of its own. */
 final class ConnectWorker extends ClientApplication {
@@ -69,6 +72,16 @@ final class ConnectWorker extends ClientApplication {
     /** Starts the process and returns at once. */
     void start() {
         launch(KafkaTool.command(mainClass, arguments));
+    }
+
+    /** Creates a connector, and returns when its tasks run. */
+    void create(String name, Map<String, String> settings) {
+        String json = settings.entrySet().stream()
+                .map(setting -> "\"" + setting.getKey() + "\":\"" + setting.getValue() + "\"")
+                .collect(Collectors.joining(","));
+        assertThat(ask("PUT", "/connectors/" + name + "/config", "{" + json + "}"))
+                .contains("\"name\":\"" + name + "\"");
+        awaitRunning(name);
     }
 
     /** Returns when the worker responds and reports that a connector and its tasks run. */

@@ -2,20 +2,24 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -119,18 +123,43 @@ final class ConnectedFile {
                 .isEqualTo(IntStream.range(0, lines).boxed().toList());
     }
 
+    /** Returns when the topic has more than {@code count} committed lines. */
+    void awaitMoreInTopic(Brokers brokers, int count) {
+        Wait.await("more than " + count + " lines in " + topic())
+                .pollInterval(ConnectWorker.PAUSE)
+                .until(() -> committed(brokers).size() > count);
+    }
+
+    /** Waits for the last line, and checks that the topic has each line once and in order. */
+    void awaitExactlyOnceInTopic(Brokers brokers) {
+        List<Integer> found = Wait.await("the last line in " + topic())
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> committed(brokers), committed -> committed.contains(lines - 1));
+        assertThat(found).isEqualTo(IntStream.range(0, lines).boxed().toList());
+    }
+
+    private List<Integer> committed(Brokers brokers) {
+        return numbers(Clients.readAll(brokers, Clients.partitions(topic(), 1), Transactions.READ_COMMITTED).stream()
+                .map(record -> new String(record.value(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining()));
+    }
+
     private List<Integer> found() {
-        List<Integer> found = new ArrayList<>();
         try {
-            Matcher line = LINE.matcher(Files.exists(sink) ? Files.readString(sink) : "");
-            while (line.find()) {
-                assertThat(line.group(2)).isEqualTo(name);
-                found.add(Integer.valueOf(line.group(1)));
-            }
-            return found;
+            return numbers(Files.exists(sink) ? Files.readString(sink) : "");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + sink, e);
         }
+    }
+
+    private List<Integer> numbers(String text) {
+        List<Integer> found = new ArrayList<>();
+        Matcher line = LINE.matcher(text);
+        while (line.find()) {
+            assertThat(line.group(2)).isEqualTo(name);
+            found.add(Integer.valueOf(line.group(1)));
+        }
+        return found;
     }
 
     void delete() {

@@ -8,9 +8,18 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.release.ReleasedNode;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.InitProducerIdRequest;
+import org.apache.kafka.common.requests.InitProducerIdResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,12 +27,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Tests a rolling upgrade. Three nodes of the release are upgraded one at a time while producers and a group use them.
  * No client operation fails, and the history checker finds no lost, duplicated or reordered record and no commit that
- * went back.
+ * went back. Transactions turn on only after the last node.
  */
 @LongTier
 class RollingUpgradeTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));
     private static final String FEATURE = "rowlock.topic.config.version=1";
+    private static final String TRANSACTIONS = "transaction.version=2";
     private static final Map<String, String> TOPIC_SETTINGS = Map.of("min.insync.replicas", "2");
 
     @RegisterExtension
@@ -56,19 +66,47 @@ class RollingUpgradeTest {
             restart(3, current, work);
             assertThat(featureLevels()).isEmpty();
             // The tool may choose the old node, which does not serve the API.
-            assertThat(upgradeFeature())
+            assertThat(upgradeFeature(FEATURE))
                     .containsAnyOf("Nodes [1] do not support it", "does not support UPDATE_FEATURES");
+            assertTransactionsAreOff();
 
             cluster.node(1).set("rowlock.feature-upgrade", "manual");
             restart(1, current, work);
             assertThat(featureLevels()).isEmpty();
-            assertThat(upgradeFeature()).contains("was upgraded to 1");
+            assertThat(upgradeFeature(FEATURE)).contains("was upgraded to 1");
             assertThat(featureLevels()).containsExactly(FEATURE);
+            assertTransactionsAreOff();
+            assertThat(upgradeFeature(TRANSACTIONS)).contains("was upgraded to 2");
+            commitTransaction();
 
             assertRollbackIsRejected(2);
             start(2, current, work);
             work.finish();
         }
+    }
+
+    /** Node 2 runs the new version. */
+    private static void assertTransactionsAreOff() {
+        InitProducerIdRequest request = new InitProducerIdRequest.Builder(new InitProducerIdRequestData()
+                        .setTransactionalId("early")
+                        .setTransactionTimeoutMs(60_000))
+                .build((short) 4);
+        try (RawRequests requests = new RawRequests(cluster.node(2))) {
+            assertThat(requests.ask(ApiKeys.INIT_PRODUCER_ID, request, InitProducerIdResponse.class)
+                            .error())
+                    .isEqualTo(Errors.UNSUPPORTED_VERSION);
+        }
+    }
+
+    private static void commitTransaction() {
+        // The tool may return before the other nodes have applied the level.
+        String created = Clients.topic(cluster, "transactional", REPLICAS, TOPIC_SETTINGS);
+        try (Producer<byte[], byte[]> producer = Wait.await("transactions are on")
+                .ignoreException(KafkaException.class)
+                .until(() -> Transactions.producer(cluster, created), Objects::nonNull)) {
+            Transactions.commit(producer, created, "committed");
+        }
+        Transactions.awaitCommitted(cluster, created, "committed");
     }
 
     private void assertRollbackIsRejected(int id) {
@@ -90,14 +128,14 @@ class RollingUpgradeTest {
                 .contains("Broker " + id + " is no longer registered");
     }
 
-    private static String upgradeFeature() {
+    private static String upgradeFeature(String feature) {
         CommandResult result = KafkaTool.run(
                 "org.apache.kafka.tools.FeatureCommand",
                 "--bootstrap-server",
                 cluster.bootstrap(),
                 "upgrade",
                 "--feature",
-                FEATURE);
+                feature);
         return result.out() + result.err();
     }
 

@@ -8,19 +8,13 @@ import io.rowlock.systemtest.streams.StreamsTopics;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
 import io.rowlock.testkit.wait.Wait;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,6 +76,7 @@ class StreamsTest {
     static final OutputOnFailure OUTPUT = new OutputOnFailure(server);
 
     private final StreamsInput input = new StreamsInput();
+    private final StreamsOutput output = new StreamsOutput(server, input);
 
     @BeforeAll
     static void start() {
@@ -102,7 +97,7 @@ class StreamsTest {
                 StreamsInstance third = instance("third", "num.standby.replicas", "1")) {
             StreamsProgress progress = new StreamsProgress(admin, APPLICATION);
             try {
-                createTopics(admin);
+                StreamsOutput.createTopics(admin);
                 isRightFromTheStart(first, progress);
                 if (WITH_FAULTS) {
                     isRightWithAStateThatWasRestored(first, progress);
@@ -123,14 +118,6 @@ class StreamsTest {
         return new StreamsInstance(server, APPLICATION, name, config);
     }
 
-    private static void createTopics(Admin admin) {
-        List<NewTopic> topics = Stream.of(StreamsTopics.inputs(), StreamsTopics.outputs())
-                .flatMap(List::stream)
-                .map(name -> new NewTopic(name, StreamsInput.PARTITIONS, (short) 1))
-                .toList();
-        Clients.done(admin.createTopics(topics).all());
-    }
-
     private void isRightFromTheStart(StreamsInstance instance, StreamsProgress progress) {
         input.send(server, 40, false);
         instance.start();
@@ -143,7 +130,7 @@ class StreamsTest {
         assertThat(StreamsExpectation.of(input.sent()).late())
                 .as("numbers that come when their window is closed")
                 .isPositive();
-        assertExactlyRight();
+        output.assertExactlyRight();
         assertInternalTopics(progress);
         Wait.await("what was read of a repartition topic is deleted")
                 .pollInterval(StreamsProgress.PAUSE)
@@ -187,16 +174,16 @@ class StreamsTest {
                     .as("records restored of %s", store)
                     .isPositive();
         }
-        assertExactlyRight();
+        output.assertExactlyRight();
     }
 
     /** The share of its records that a compacted changelog still holds. */
-    private static double changelogSize(StreamsProgress progress) {
+    private double changelogSize(StreamsProgress progress) {
         String changelog = APPLICATION + "-word-counts-changelog";
         long ever = progress.offsets(Set.of(changelog), OffsetSpec.latest()).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
-        return (double) read(changelog).size() / ever;
+        return (double) output.read(changelog).size() / ever;
     }
 
     private void nothingIsMissingAfterKillsAmidWork(StreamsInstance instance, StreamsProgress progress)
@@ -214,7 +201,7 @@ class StreamsTest {
                 progress.awaitMore();
             }
             progress.awaitAll();
-            assertNothingIsMissing();
+            output.assertNothingIsMissing();
         }
         instance.stop();
     }
@@ -243,7 +230,7 @@ class StreamsTest {
             progress.awaitMore();
         }
         progress.awaitAll();
-        assertNothingIsMissing();
+        output.assertNothingIsMissing();
         other.kill();
     }
 
@@ -277,64 +264,6 @@ class StreamsTest {
         instance.start();
         instance.awaitRunning();
         progress.awaitAll();
-        assertExactlyRight();
-    }
-
-    private void assertExactlyRight() {
-        StreamsExpectation expected = StreamsExpectation.of(input.sent());
-        for (String topic : StreamsTopics.outputs()) {
-            assertThat(differences(expected.table(topic), table(topic)))
-                    .as(topic)
-                    .isEmpty();
-        }
-    }
-
-    /**
-     * After reprocessing, counts may be too high. Sessions that were merged into a longer one may also remain, because
-     * the restored state already has the longer one. All other results are exact.
-     */
-    private void assertNothingIsMissing() {
-        StreamsExpectation expected = StreamsExpectation.of(input.sent());
-        for (String topic : StreamsTopics.outputs()) {
-            Map<String, String> right = expected.table(topic);
-            Map<String, String> found = table(topic);
-            if (topic.equals(StreamsTopics.COUNTS)) {
-                right.forEach((word, count) -> assertThat(Long.parseLong(found.getOrDefault(word, "0")))
-                        .as("count of %s", word)
-                        .isGreaterThanOrEqualTo(Long.parseLong(count)));
-            } else {
-                if (topic.equals(StreamsTopics.SESSIONS)) {
-                    found.keySet().retainAll(right.keySet());
-                }
-                assertThat(differences(right, found)).as(topic).isEmpty();
-            }
-        }
-    }
-
-    private static List<String> differences(Map<String, String> expected, Map<String, String> actual) {
-        Set<String> keys = new TreeSet<>(expected.keySet());
-        keys.addAll(actual.keySet());
-        return keys.stream()
-                .filter(key -> !Objects.equals(expected.get(key), actual.get(key)))
-                .map(key -> key + ": expected " + expected.get(key) + " but was " + actual.get(key))
-                .toList();
-    }
-
-    /** The last value of each key. */
-    private static Map<String, String> table(String topic) {
-        Map<String, String> table = new HashMap<>();
-        for (ConsumerRecord<byte[], byte[]> record : read(topic)) {
-            String key = new String(record.key(), StandardCharsets.UTF_8);
-            if (record.value() == null) {
-                table.remove(key);
-            } else {
-                table.put(key, new String(record.value(), StandardCharsets.UTF_8));
-            }
-        }
-        return table;
-    }
-
-    private static List<ConsumerRecord<byte[], byte[]>> read(String topic) {
-        return Clients.readAll(server, Clients.partitions(topic, StreamsInput.PARTITIONS), Map.of());
+        output.assertExactlyRight();
     }
 }

@@ -1,0 +1,86 @@
+package io.rowlock.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests an exactly-once source of Kafka Connect (KIP-618), whose records and source offsets share a transaction. */
+@Proves(
+        client = "Kafka Connect",
+        version = "4.4.0",
+        what = "an exactly-once file source; the worker and the broker killed")
+@LongTier
+class ConnectExactlyOnceTest {
+    private static final int LINES = 5_000;
+    private static final Map<String, String> WORKER = Map.of(
+            "group.id", "exactly-once",
+            "exactly.once.source.support", "enabled",
+            "config.storage.topic", "connect-configs",
+            "config.storage.replication.factor", "1",
+            "offset.storage.topic", "connect-offsets",
+            "offset.storage.replication.factor", "1",
+            "status.storage.topic", "connect-status",
+            "status.storage.replication.factor", "1",
+            "scheduled.rebalance.max.delay.ms", "500");
+
+    private static final ServerProcess server =
+            Target.current().create("connect-exactly-once", Map.of("group.initial.rebalance.delay.ms", "0"));
+
+    @RegisterExtension
+    static final OutputOnFailure OUTPUT = new OutputOnFailure(server);
+
+    private final ConnectedFile file = new ConnectedFile("once");
+
+    @AfterAll
+    static void close() {
+        server.close();
+    }
+
+    @Test
+    @Timeout(1800)
+    void everyLineIsCommittedOnce() {
+        server.start();
+        try (ConnectWorker worker = ConnectWorker.distributed(server, "exactly-once", WORKER)) {
+            try {
+                run(worker);
+            } catch (AssertionError | RuntimeException e) {
+                e.addSuppressed(new IllegalStateException(worker.toString()));
+                throw e;
+            }
+        } finally {
+            file.delete();
+        }
+    }
+
+    private void run(ConnectWorker worker) {
+        worker.start();
+        worker.awaitServing();
+        Map<String, String> source = new HashMap<>(file.sourceConfig());
+        source.put("exactly.once.support", "required");
+        source.put("batch.size", "20");
+        file.append(LINES);
+        worker.create(file.sourceConnector(), source);
+        file.awaitExactlyOnceInTopic(server);
+        assertThat(worker.errors()).isEmpty();
+
+        file.append(LINES);
+        file.awaitMoreInTopic(server, LINES);
+        server.kill();
+        server.start();
+        file.awaitExactlyOnceInTopic(server);
+
+        file.append(LINES);
+        file.awaitMoreInTopic(server, 2 * LINES);
+        worker.kill();
+        file.append(LINES);
+        worker.start();
+        file.awaitExactlyOnceInTopic(server);
+    }
+}

@@ -1,0 +1,87 @@
+package io.rowlock.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.streams.StreamsTopics;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Compares the committed output of the Streams application with a plain computation over its input. */
+record StreamsOutput(ServerProcess server, StreamsInput input) {
+
+    static void createTopics(Admin admin) {
+        List<NewTopic> topics = Stream.of(StreamsTopics.inputs(), StreamsTopics.outputs())
+                .flatMap(List::stream)
+                .map(name -> new NewTopic(name, StreamsInput.PARTITIONS, (short) 1))
+                .toList();
+        Clients.done(admin.createTopics(topics).all());
+    }
+
+    void assertExactlyRight() {
+        StreamsExpectation expected = StreamsExpectation.of(input.sent());
+        for (String topic : StreamsTopics.outputs()) {
+            assertThat(differences(expected.table(topic), table(topic)))
+                    .as(topic)
+                    .isEmpty();
+        }
+    }
+
+    /**
+     * After reprocessing, counts may be too high. Sessions that were merged into a longer one may also remain, because
+     * the restored state already has the longer one. All other results are exact.
+     */
+    void assertNothingIsMissing() {
+        StreamsExpectation expected = StreamsExpectation.of(input.sent());
+        for (String topic : StreamsTopics.outputs()) {
+            Map<String, String> right = expected.table(topic);
+            Map<String, String> found = table(topic);
+            if (topic.equals(StreamsTopics.COUNTS)) {
+                right.forEach((word, count) -> assertThat(Long.parseLong(found.getOrDefault(word, "0")))
+                        .as("count of %s", word)
+                        .isGreaterThanOrEqualTo(Long.parseLong(count)));
+            } else {
+                if (topic.equals(StreamsTopics.SESSIONS)) {
+                    found.keySet().retainAll(right.keySet());
+                }
+                assertThat(differences(right, found)).as(topic).isEmpty();
+            }
+        }
+    }
+
+    private static List<String> differences(Map<String, String> expected, Map<String, String> actual) {
+        Set<String> keys = new TreeSet<>(expected.keySet());
+        keys.addAll(actual.keySet());
+        return keys.stream()
+                .filter(key -> !Objects.equals(expected.get(key), actual.get(key)))
+                .map(key -> key + ": expected " + expected.get(key) + " but was " + actual.get(key))
+                .toList();
+    }
+
+    /** The last value of each key. */
+    private Map<String, String> table(String topic) {
+        Map<String, String> table = new HashMap<>();
+        for (ConsumerRecord<byte[], byte[]> record : read(topic)) {
+            String key = new String(record.key(), StandardCharsets.UTF_8);
+            if (record.value() == null) {
+                table.remove(key);
+            } else {
+                table.put(key, new String(record.value(), StandardCharsets.UTF_8));
+            }
+        }
+        return table;
+    }
+
+    List<ConsumerRecord<byte[], byte[]>> read(String topic) {
+        return Clients.readAll(server, Clients.partitions(topic, StreamsInput.PARTITIONS), Transactions.READ_COMMITTED);
+    }
+}
