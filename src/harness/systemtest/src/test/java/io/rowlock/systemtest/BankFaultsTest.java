@@ -75,9 +75,6 @@ class BankFaultsTest {
             leader.resume();
         }
         teller.resume();
-        if (victim == Victim.POSTGRES) {
-            postgres.startAgain();
-        }
         work.awaitProgress();
         cluster.processes().nodes().stream().filter(node -> !node.isAlive()).forEach(RowlockProcess::start);
         cluster.awaitInSync(work.ledger());
@@ -95,7 +92,7 @@ class BankFaultsTest {
                 Producer<byte[], byte[]> idempotent = Clients.producer(cluster, Map.of())) {
             Clients.done(idempotent.send(new ProducerRecord<>(topic, plain.partition(), null, new byte[1])));
             Transactions.begin(ending, topic, "before");
-            postgres.crash();
+            postgres.stop();
             CompletableFuture<Void> end = CompletableFuture.runAsync(ending::commitTransaction, BankFaultsTest::start);
             CompletableFuture<Void> whole = CompletableFuture.runAsync(
                     () -> Transactions.commit(beginning, topic, "during"), BankFaultsTest::start);
