@@ -1,7 +1,7 @@
 package io.rowlock.systemtest;
 
-import io.rowlock.systemtest.LedgerChecker.Entry;
-import io.rowlock.systemtest.LedgerChecker.Outcome;
+import io.rowlock.systemtest.BankChecker.Entry;
+import io.rowlock.systemtest.BankChecker.Outcome;
 import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ final class BankTeller {
     private final String id;
     private final String transfers;
     private final String ledger;
-    private final LedgerChecker checker;
+    private final BankChecker checker;
     private final AtomicInteger commits = new AtomicInteger();
     private final Queue<KafkaException> failures = new ConcurrentLinkedQueue<>();
     private volatile @Nullable Halt halt;
@@ -51,7 +51,7 @@ final class BankTeller {
     private record Halt(Step step, CompletableFuture<Step> reached, CompletableFuture<Boolean> survives) {}
 
     /** @param transfers the input topic, and the name of the group */
-    BankTeller(Brokers brokers, String id, String transfers, String ledger, LedgerChecker checker) {
+    BankTeller(Brokers brokers, String id, String transfers, String ledger, BankChecker checker) {
         this.brokers = brokers;
         this.id = id;
         this.transfers = transfers;

@@ -2,7 +2,7 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.LedgerChecker.Entry;
+import io.rowlock.systemtest.BankChecker.Entry;
 import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
@@ -35,7 +35,7 @@ final class BankWork implements AutoCloseable {
     private final Brokers brokers;
     private final String transfers;
     private final String ledger;
-    private final LedgerChecker checker = new LedgerChecker();
+    private final BankChecker checker = new BankChecker();
     private final List<BankTeller> tellers;
     private final CompletableFuture<Boolean> stopRequests = new CompletableFuture<>();
     private final CompletableFuture<Boolean> stopTellers = new CompletableFuture<>();

@@ -2,15 +2,15 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.LedgerChecker.Entry;
-import io.rowlock.systemtest.LedgerChecker.Outcome;
+import io.rowlock.systemtest.BankChecker.Entry;
+import io.rowlock.systemtest.BankChecker.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the checker of the bank workload finds each kind of violation. */
-class LedgerCheckerTest {
-    private final LedgerChecker checker = new LedgerChecker();
+class BankCheckerTest {
+    private final BankChecker checker = new BankChecker();
 
     @Test
     void acceptsAnUnconfirmedCommitWithEitherResult() {

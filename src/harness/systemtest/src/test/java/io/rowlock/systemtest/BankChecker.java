@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /** Compares the ledger that a read_committed consumer read with the transactions that wrote it. Thread-safe. */
-final class LedgerChecker {
+final class BankChecker {
     /** One account's share of a transfer, written by the numbered transaction. */
     record Entry(int transaction, int transfer, int account, int amount) {}
 
