@@ -65,21 +65,21 @@ class ConnectExactlyOnceTest {
         Map<String, String> source = new HashMap<>(file.sourceConfig());
         source.put("exactly.once.support", "required");
         source.put("batch.size", "20");
-        file.append(LINES);
+        file.appendWithFiller(LINES);
         worker.create(file.sourceConnector(), source);
         file.awaitExactlyOnceInTopic(server);
         assertThat(worker.errors()).isEmpty();
 
-        file.append(LINES);
+        file.appendWithFiller(LINES);
         file.awaitMoreInTopic(server, LINES);
         server.kill();
         server.start();
         file.awaitExactlyOnceInTopic(server);
 
-        file.append(LINES);
+        file.appendWithFiller(LINES);
         file.awaitMoreInTopic(server, 2 * LINES);
         worker.kill();
-        file.append(LINES);
+        file.appendWithFiller(LINES);
         worker.start();
         file.awaitExactlyOnceInTopic(server);
     }

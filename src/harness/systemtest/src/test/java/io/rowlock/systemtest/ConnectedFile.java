@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -94,15 +95,27 @@ final class ConnectedFile {
     }
 
     void append(int count) {
-        List<String> more = IntStream.range(lines, lines + count)
+        write(IntStream.range(lines, lines + count)
                 .mapToObj(line -> "line " + line + " of " + name + ".")
-                .toList();
+                .toList());
+        lines += count;
+    }
+
+    /**
+     * Appends lines, and then filler that the checks ignore. After a full batch at the end of the file, Kafka's file
+     * source retains the rest of its 1 KiB buffer until the file grows.
+     */
+    void appendWithFiller(int count) {
+        append(count);
+        write(Collections.nCopies(100, "-".repeat(20)));
+    }
+
+    private void write(List<String> more) {
         try {
             Files.write(source, more, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot append to " + source, e);
         }
-        lines += count;
     }
 
     /** Returns when every line is in the sink. */
