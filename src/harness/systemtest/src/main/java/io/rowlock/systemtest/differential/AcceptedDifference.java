@@ -72,7 +72,7 @@ public enum AcceptedDifference {
                     && d.kafka().matches("\\d+")
                     && d.rowlock().equals("-1")),
     LOG_START_OF_REJECTED(
-            "Produce returns the log start offset also for a batch that the transaction coordinator rejects",
+            "Produce returns the log start offset also for a transactional batch with an outdated epoch",
             "Kafka returns -1, and the real offset for other rejected batches; clients read it only after `UNKNOWN_PRODUCER_ID`",
             d -> d.api().equals("Produce")
                     && d.path().endsWith("log_start_offset")

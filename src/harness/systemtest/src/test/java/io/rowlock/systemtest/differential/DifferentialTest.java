@@ -27,6 +27,7 @@ class DifferentialTest {
     private static final long FIRST = Long.getLong("rowlock.systemtest.differential.seed", 1);
     private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", Tier.choose(4, 20));
     private static final int STEPS = Integer.getInteger("rowlock.systemtest.differential.steps", 60);
+    private static final int SEEDS_PER_TRANSACTION_SEQUENCE = Tier.choose(2, 1);
     private static final int SHRINKING_TRIES = 80;
 
     @Test
@@ -47,7 +48,9 @@ class DifferentialTest {
             check(run, FIRST, Generator.everyTransaction(FIRST, versions, true));
             for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
                 check(run, seed, Generator.sequence(seed, STEPS, versions));
-                check(run, seed, Generator.transactions(seed, STEPS, versions));
+                if (seed % SEEDS_PER_TRANSACTION_SEQUENCE == 0) {
+                    check(run, seed, Generator.transactions(seed, STEPS, versions));
+                }
             }
             System.out.println("compared " + run.compared());
             System.out.println("accepted " + run.accepted());

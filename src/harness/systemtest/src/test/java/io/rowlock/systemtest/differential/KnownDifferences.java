@@ -56,7 +56,9 @@ final class KnownDifferences {
                 request(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 1, Map.of()),
                 commit(),
                 transactions.init(4, false),
-                transactions.produce(11, 0, false),
+                transactions.produce(12, 0, false),
+                transactions.end(5, false),
+                transactions.stale().produce(12, 0, false),
                 transactions.produce(12, 0, false),
                 pendingOffset(),
                 request(ApiKeys.OFFSET_FETCH, 7, Map.of("group_id", Ref.group("pending"), "require_stable", true)),
@@ -139,12 +141,18 @@ final class KnownDifferences {
                 ApiKeys.TXN_OFFSET_COMMIT,
                 5,
                 Map.of(
-                        "transactional_id", Ref.transaction("x0"),
-                        "producer_id", new Ref(Ref.Kind.PRODUCER_ID, "x0"),
-                        "group_id", Ref.group("pending"),
-                        "generation_id_or_member_epoch", -1,
+                        "transactional_id",
+                        Ref.transaction("x0"),
+                        "producer_id",
+                        new Ref(Ref.Kind.PRODUCER_ID, "x0"),
+                        "producer_epoch",
+                        new Ref(Ref.Kind.PRODUCER_EPOCH, "x0"),
+                        "group_id",
+                        Ref.group("pending"),
+                        "generation_id_or_member_epoch",
+                        -1,
                         "topics",
-                                List.of(Map.of("name", TOPIC, "partitions", List.of(Map.of("committed_offset", 1))))));
+                        List.of(Map.of("name", TOPIC, "partitions", List.of(Map.of("committed_offset", 1))))));
     }
 
     private static Request commit() {
