@@ -3,6 +3,7 @@ package io.rowlock.broker;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.transaction.TransactionApis;
 import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
@@ -63,9 +64,10 @@ final class Coordinators {
                         partitions,
                         peers,
                         owners,
-                        producerIds::next,
+                        () -> producerIds.nextFrom(ProducerIdFloor.of(metadata.image())),
                         metadata::image,
                         catchUp,
+                        stores.metadata().seenMarks(),
                         threads.readers()),
                 ports.clock(),
                 ports.scheduler(),
@@ -97,6 +99,7 @@ final class Coordinators {
         CompletionStage<Void> loaded = groups.start(
                 new MetadataCoordinatorCluster(nodeId, metadata::image, brokerEpoch, mayFence, mayBeFenced));
         metadata.addListener((previous, next, delta) -> {
+            transactions.repair().onChange(previous, next);
             if (!delta.nodes().isEmpty()) {
                 groups.onNodesChanged();
             }

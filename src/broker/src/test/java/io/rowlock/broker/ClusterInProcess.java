@@ -25,7 +25,7 @@ final class ClusterInProcess implements AutoCloseable {
     private final SystemRandom random = new SystemRandom();
     private final SystemClock clock = new SystemClock();
     final InMemoryMetadataStore store = new InMemoryMetadataStore(clock, random);
-    private final InMemoryGroupStore groups = new InMemoryGroupStore(store, clock);
+    final InMemoryGroupStore groups = new InMemoryGroupStore(store, clock);
     private final SortedMap<Integer, BrokerInProcess> running = new TreeMap<>();
     private final Path data;
     private final Durability durability;
@@ -44,7 +44,12 @@ final class ClusterInProcess implements AutoCloseable {
 
     /** Starts a node, also one that was there before, on its own directory. */
     BrokerInProcess start(int id) throws IOException {
-        BrokerInProcess started = new BrokerInProcess(id, directory(id), store, groups, durability, settings);
+        return start(id, store);
+    }
+
+    /** Starts a node with its own view of the store. */
+    BrokerInProcess start(int id, InMemoryMetadataStore view) throws IOException {
+        BrokerInProcess started = new BrokerInProcess(id, directory(id), view, groups, durability, settings);
         running.put(id, started);
         return started;
     }

@@ -1,5 +1,6 @@
 package io.rowlock.embedded;
 
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
@@ -7,6 +8,7 @@ import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.RestoredTransaction;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -78,8 +80,14 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
     }
 
     @Override
-    public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions) {
-        return persisting(() -> memory.transactions().write(held, transactions));
+    public CompletionStage<Set<Integer>> write(
+            Map<Integer, Long> held, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed) {
+        return persisting(() -> memory.transactions().write(held, transactions, mark, confirmed));
+    }
+
+    @Override
+    public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
+        return memory.transactions().recordRestored(found);
     }
 
     @Override

@@ -43,6 +43,12 @@ public final class ProducerIdAllocator {
         });
     }
 
+    /** Like {@link #next}, but drops a block below {@code floor}, which was reserved before the store was restored. */
+    public CompletionStage<Long> nextFrom(long floor) {
+        CompletableFuture<Block> block = Objects.requireNonNull(current.get());
+        return next().thenCompose(id -> id < floor ? afterRenewing(block) : CompletableFuture.completedFuture(id));
+    }
+
     private CompletionStage<Long> afterRenewing(CompletableFuture<Block> spent) {
         CompletableFuture<Block> fresh = new CompletableFuture<>();
         if (current.compareAndSet(spent, fresh)) {

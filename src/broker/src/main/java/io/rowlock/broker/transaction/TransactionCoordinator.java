@@ -9,9 +9,11 @@ import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.transaction.peer.MarkerSender;
+import io.rowlock.broker.transaction.repair.RestoreGuard;
 import io.rowlock.broker.transaction.state.TransactionCommand;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
+import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
@@ -50,6 +52,8 @@ public final class TransactionCoordinator {
             List<OwnerExecutor> owners,
             Supplier<CompletionStage<Long>> producerIds,
             MarkerSender markers,
+            RestoreGuard guard,
+            RandomSource random,
             Clock clock,
             Scheduler scheduler) {
         TransactionShard.Shared shared = new TransactionShard.Shared(
@@ -58,6 +62,8 @@ public final class TransactionCoordinator {
                 producerIds,
                 markers,
                 new TransactionQuota(settings.maxIds(), clock),
+                guard,
+                random,
                 clock,
                 scheduler);
         this.clock = clock;

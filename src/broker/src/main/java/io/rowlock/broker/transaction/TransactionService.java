@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.config.TransactionSettings;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.store.GroupStore;
@@ -15,6 +16,7 @@ import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.transaction.peer.LeaderMarkers;
 import io.rowlock.broker.transaction.peer.MarkerSender;
 import io.rowlock.broker.transaction.peer.TransactionCalls;
+import io.rowlock.broker.transaction.repair.RestoreGuard;
 import io.rowlock.broker.transaction.repair.TransactionRepair;
 import io.rowlock.broker.transaction.state.TransactionCommand;
 import io.rowlock.ports.Clock;
@@ -54,6 +56,7 @@ public final class TransactionService implements TransactionCommands, Transactio
             Supplier<CompletionStage<Long>> producerIds,
             Supplier<MetadataImage> image,
             Supplier<CompletionStage<?>> catchUp,
+            SeenMarks marks,
             Executor scans) {}
 
     private final GroupCoordinator groups;
@@ -67,13 +70,15 @@ public final class TransactionService implements TransactionCommands, Transactio
             TransactionSettings settings, Dependencies node, Clock clock, Scheduler scheduler, RandomSource random) {
         this.groups = node.groups();
         this.image = node.image();
-        this.repair =
-                new TransactionRepair(node.partitions(), node.store().transactions(), node.scans(), clock, scheduler);
+        RestoreGuard guard = new RestoreGuard(node.nodeId(), image, node.catchUp(), node.peers(), node.marks());
+        this.repair = new TransactionRepair(
+                node.partitions(), node.store().transactions(), guard, node.scans(), clock, scheduler);
         this.calls = new TransactionCalls(
                 node.nodeId(),
                 node.peers(),
+                node.marks(),
                 this::submitHere,
-                new LeaderMarkers(node.partitions()),
+                new LeaderMarkers(node.partitions(), guard::isRetired),
                 scheduler,
                 random.nextLong());
         this.coordinator = new TransactionCoordinator(
@@ -83,6 +88,8 @@ public final class TransactionService implements TransactionCommands, Transactio
                 node.owners(),
                 node.producerIds(),
                 new MarkerSender(calls, image, node.catchUp(), scheduler),
+                guard,
+                random,
                 clock,
                 scheduler);
     }

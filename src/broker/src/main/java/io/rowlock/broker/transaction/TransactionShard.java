@@ -8,8 +8,10 @@ import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.transaction.peer.MarkerSender;
+import io.rowlock.broker.transaction.repair.RestoreGuard;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
+import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
@@ -31,6 +33,8 @@ final class TransactionShard extends CoordinatorShard<TransactionSnapshot> {
             Supplier<CompletionStage<Long>> producerIds,
             MarkerSender markers,
             TransactionQuota quota,
+            RestoreGuard guard,
+            RandomSource random,
             Clock clock,
             Scheduler scheduler) {}
 
@@ -74,7 +78,15 @@ final class TransactionShard extends CoordinatorShard<TransactionSnapshot> {
 
     @Override
     protected CompletionStage<List<TransactionSnapshot>> read(Set<Integer> toLoad) {
-        return shared.store().transactions().load(toLoad);
+        RestoreGuard guard = shared.guard();
+        // Even without rows, the image must have the timeline of these slots before the first write.
+        return shared.store()
+                .transactions()
+                .load(toLoad)
+                .thenCompose(rows -> (rows.isEmpty() ? guard.catchUp().get() : guard.confirm())
+                        .thenApply(checked -> rows.stream()
+                                .filter(row -> !guard.isRetired(row.producer().producerId()))
+                                .toList()));
     }
 
     @Override

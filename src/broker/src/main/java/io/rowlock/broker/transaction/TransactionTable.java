@@ -48,17 +48,23 @@ final class TransactionTable {
 
     private final TransactionMetrics metrics = new TransactionMetrics();
     private final AbortRequests abortRequests;
+    private final MarkedWriter writer;
     private boolean checkScheduled;
 
     TransactionTable(TransactionShard shard, TransactionShard.Shared shared) {
         this.shard = shard;
         this.shared = shared;
+        this.writer = new MarkedWriter(shared.guard(), shared.random());
         this.abortRequests =
                 new AbortRequests(shared.store().transactions(), shard.owner(), now(), this::onAbortRequest);
     }
 
     TransactionMetrics metrics() {
         return metrics;
+    }
+
+    MarkedWriter writer() {
+        return writer;
     }
 
     /** Returns the persisted state of an id, or null. */
@@ -118,7 +124,10 @@ final class TransactionTable {
         StoreCalls.call(shared.producerIds())
                 .whenComplete((producerId, failure) -> shard.owner().execute(() -> {
                     if (failure == null) {
-                        apply(request, producerId);
+                        // An id that was allocated before a restore is useless, so the command requests another.
+                        apply(
+                                request,
+                                shared.guard().isRetired(producerId) ? ProducerEpochs.NO_PRODUCER_ID : producerId);
                     } else {
                         request.respond(TransactionResult.failure(OperationQueue.TRY_AGAIN));
                     }

@@ -51,7 +51,7 @@ final class TransactionWriteOperation extends StoreOperation {
             write.sentVersion = write.entry.version;
             states.add(write.sent);
         }
-        return store.transactions().write(held, states);
+        return table.writer().write(store.transactions(), held, states);
     }
 
     @Override

@@ -2,12 +2,14 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.RestoredTransaction;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -279,8 +281,13 @@ final class FaultyGroupStore implements GroupStore {
 
             @Override
             public CompletionStage<Set<Integer>> write(
-                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions) {
-                return through(line, "write transactions", () -> real.write(slots, transactions));
+                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed) {
+                return through(line, "write transactions", () -> real.write(slots, transactions, mark, confirmed));
+            }
+
+            @Override
+            public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
+                return through(control, "record restored", () -> real.recordRestored(found));
             }
 
             @Override

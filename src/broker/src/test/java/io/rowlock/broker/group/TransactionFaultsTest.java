@@ -3,6 +3,7 @@ package io.rowlock.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.config.TransactionSettings;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
@@ -11,13 +12,16 @@ import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
+import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.transaction.TransactionCoordinator;
 import io.rowlock.broker.transaction.peer.MarkerSender;
+import io.rowlock.broker.transaction.repair.RestoreGuard;
 import io.rowlock.broker.transaction.state.TransactionCommand;
 import io.rowlock.broker.transaction.state.TransactionCommand.Add;
 import io.rowlock.broker.transaction.state.TransactionCommand.End;
 import io.rowlock.broker.transaction.state.TransactionCommand.Init;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,6 +65,13 @@ class TransactionFaultsTest {
                 owners,
                 () -> CompletableFuture.completedFuture(7L),
                 sender,
+                new RestoreGuard(
+                        1,
+                        node::image,
+                        () -> CompletableFuture.completedFuture(null),
+                        new PeerRequests(1, node::image),
+                        new SeenMarks()),
+                new SimRandom(1),
                 node.clock,
                 node.scheduler);
         node.start();

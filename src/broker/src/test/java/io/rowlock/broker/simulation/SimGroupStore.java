@@ -1,11 +1,13 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.RestoredTransaction;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -97,8 +99,13 @@ record SimGroupStore(GroupStore store, SimStoreConnection line) implements Group
 
             @Override
             public CompletionStage<Set<Integer>> write(
-                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions) {
-                return line.call(() -> real.write(slots, transactions));
+                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed) {
+                return line.call(() -> real.write(slots, transactions, mark, confirmed));
+            }
+
+            @Override
+            public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
+                return line.call(() -> real.recordRestored(found));
             }
 
             @Override

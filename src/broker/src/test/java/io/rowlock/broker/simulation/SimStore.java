@@ -29,6 +29,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.RetentionReport;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +101,11 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
         public Set<Integer> nodes() {
             return seen.nodes();
         }
+
+        @Override
+        public SeenMarks marks() {
+            return seen.marks();
+        }
     }
 
     @Override
@@ -119,7 +125,7 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
 
     @Override
     public CompletionStage<MetadataDelta> changesSince(long version) {
-        return ask(to -> to.changesSince(version));
+        return ask(to -> to.changesSince(version)).whenComplete((delta, failure) -> seen.persistMarks());
     }
 
     @Override
@@ -229,4 +235,9 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     /** Drops all hints, so polling alone has to work. */
     @Override
     public void onChangeHint(Runnable hint) {}
+
+    @Override
+    public SeenMarks seenMarks() {
+        return seen.marks();
+    }
 }

@@ -7,6 +7,7 @@ package io.rowlock.log.producer;
  * @param lastTimestamp the wall-clock time of that append, in milliseconds
  * @param coordinatorEpoch the epoch of the transaction coordinator that wrote last, or -1
  * @param txnFirstOffset the first offset of its open transaction, or -1
+ * @param committedPreviousEpoch whether its epoch has a commit marker and no records, as after a commit in protocol V2
  */
 public record ActiveProducer(
         long producerId,
@@ -14,4 +15,5 @@ public record ActiveProducer(
         int lastSequence,
         long lastTimestamp,
         int coordinatorEpoch,
-        long txnFirstOffset) {}
+        long txnFirstOffset,
+        boolean committedPreviousEpoch) {}

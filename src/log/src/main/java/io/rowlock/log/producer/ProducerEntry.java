@@ -28,6 +28,7 @@ public final class ProducerEntry {
     private int coordinatorEpoch = -1;
     private long lastTimestamp;
     private long txnFirstOffset = -1;
+    private boolean endsWithCommit;
 
     ProducerEntry(short epoch) {
         this.epoch = epoch;
@@ -99,6 +100,7 @@ public final class ProducerEntry {
         if (newEpoch != epoch) {
             epoch = newEpoch;
             count = 0;
+            endsWithCommit = false;
         }
     }
 
@@ -109,6 +111,15 @@ public final class ProducerEntry {
         }
         batches[count++] = batch;
         lastTimestamp = batch.timestamp();
+    }
+
+    /** See {@link ActiveProducer#committedPreviousEpoch}. */
+    boolean committedPreviousEpoch() {
+        return endsWithCommit && count == 0;
+    }
+
+    void setEndsWithCommit(boolean commit) {
+        endsWithCommit = commit;
     }
 
     void setCoordinatorEpoch(int newEpoch) {

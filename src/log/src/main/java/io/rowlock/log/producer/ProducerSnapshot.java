@@ -28,6 +28,9 @@ public final class ProducerSnapshot {
     private static final short EARLIER_VERSION = 1;
     private static final int EARLIER_BATCH_BYTES = 4 + 8 + 4 + 8;
 
+    /** Replaces the count of earlier batches. The first release reads it as no batches. */
+    private static final byte COMMITTED_PREVIOUS_EPOCH = -1;
+
     private static final int RANGE_BYTES = 8 + 8;
 
     private ProducerSnapshot() {}
@@ -53,14 +56,15 @@ public final class ProducerSnapshot {
             bytes.putInt(entry.coordinatorEpoch()).putLong(entry.txnFirstOffset());
         });
         bytes.putShort(EARLIER_VERSION);
-        producers.values().forEach(entry -> encodeEarlier(entry.earlierBatches(), bytes));
+        producers.values().forEach(entry -> encodeEarlier(entry, bytes));
         unreplicated.forEach(range -> bytes.putLong(range.firstOffset()).putLong(range.markerOffset()));
         bytes.putInt(CRC_INDEX, crcOf(bytes.array()));
         return bytes.array();
     }
 
-    private static void encodeEarlier(List<AppendedBatch> batches, ByteBuffer bytes) {
-        bytes.put((byte) batches.size());
+    private static void encodeEarlier(ProducerEntry entry, ByteBuffer bytes) {
+        List<AppendedBatch> batches = entry.earlierBatches();
+        bytes.put(entry.committedPreviousEpoch() ? COMMITTED_PREVIOUS_EPOCH : (byte) batches.size());
         for (AppendedBatch batch : batches) {
             bytes.putInt(batch.lastSequence()).putLong(batch.lastOffset());
             bytes.putInt(batch.offsetDelta()).putLong(batch.timestamp());
@@ -121,6 +125,7 @@ public final class ProducerSnapshot {
 
     private static void decodeEarlier(ProducerEntry entry, ByteBuffer bytes) {
         int count = bytes.get();
+        entry.setEndsWithCommit(count == COMMITTED_PREVIOUS_EPOCH);
         List<AppendedBatch> earlier = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             earlier.add(new AppendedBatch(bytes.getInt(), bytes.getLong(), bytes.getInt(), bytes.getLong()));

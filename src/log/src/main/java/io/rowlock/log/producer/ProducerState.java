@@ -184,6 +184,7 @@ public final class ProducerState {
         EndTransactionMarker marker = EndTransactionMarker.of(batch);
         if (marker != null) {
             entry.setCoordinatorEpoch(marker.coordinatorEpoch());
+            entry.setEndsWithCommit(marker.commit());
         }
         long firstOffset = entry.txnFirstOffset();
         if (firstOffset < 0) {
@@ -276,7 +277,8 @@ public final class ProducerState {
                 entry.lastSequence(),
                 entry.lastTimestamp(),
                 entry.coordinatorEpoch(),
-                entry.txnFirstOffset());
+                entry.txnFirstOffset(),
+                entry.committedPreviousEpoch());
     }
 
     public int count() {

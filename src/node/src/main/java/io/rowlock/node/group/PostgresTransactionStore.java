@@ -1,8 +1,10 @@
 package io.rowlock.node.group;
 
 import io.agroal.api.AgroalDataSource;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupWriteValidator;
+import io.rowlock.broker.group.store.RestoredTransaction;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionalOffsets;
@@ -35,14 +37,15 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
     }
 
     @Override
-    public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions) {
+    public CompletionStage<Set<Integer>> write(
+            Map<Integer, Long> held, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed) {
         return writer.callOnce(() -> {
             transactions.forEach(each -> GroupWriteValidator.checkGroup(held, each.transactionalId()));
             if (transactions.stream().noneMatch(each -> each.state().isPrepared())) {
-                return statement(connection -> TransactionRows.write(connection, held, transactions));
+                return statement(connection -> TransactionRows.write(connection, held, transactions, mark, confirmed));
             }
             return Transaction.run(source, connection -> {
-                Set<Integer> lost = TransactionRows.write(connection, held, transactions);
+                Set<Integer> lost = TransactionRows.write(connection, held, transactions, mark, confirmed);
                 PendingOffsetRows.resolve(
                         connection,
                         transactions.stream()
@@ -52,6 +55,11 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
                 return lost;
             });
         });
+    }
+
+    @Override
+    public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
+        return others.call(() -> statement(connection -> RestoredTransactionRows.record(connection, found)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.rowlock.node.group;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.StoredText;
@@ -38,7 +39,15 @@ final class TransactionRows {
 
     /** The partitions arrive as array literals, because {@code unnest} cannot return arrays. */
     private static final String WRITE = SlotRows.OWNED + """
-            , given AS MATERIALIZED (
+            , marked AS (
+                INSERT INTO rowlock.transaction_writer AS w (writer_id, counter)
+                SELECT writer_id, counter
+                FROM (SELECT ?::uuid, ?::bigint, ?::bigint) AS mark (writer_id, counter, confirmed)
+                WHERE EXISTS (SELECT FROM owned)
+                  AND confirmed <= coalesce((SELECT s.counter FROM rowlock.transaction_writer AS s WHERE s.writer_id = mark.writer_id), 0)
+                ON CONFLICT (writer_id) DO UPDATE SET counter = greatest(w.counter, excluded.counter)
+                RETURNING 1
+            ), given AS MATERIALIZED (
                 SELECT t.*
                 FROM unnest(
                     ?::text[], ?::smallint[], ?::bigint[], ?::bigint[], ?::smallint[], ?::bigint[], ?::smallint[], ?::integer[],
@@ -46,6 +55,7 @@ final class TransactionRows {
                 AS t (""" + COLUMNS + """
                 )
                 JOIN owned USING (slot)
+                WHERE EXISTS (SELECT FROM marked)
             ), expired AS (
                 DELETE FROM rowlock.producer_transaction
                 WHERE transactional_id = ANY (ARRAY(SELECT transactional_id FROM given WHERE state = 'Dead'))
@@ -74,7 +84,7 @@ final class TransactionRows {
                     started_at_ms = excluded.started_at_ms,
                     updated_at_ms = excluded.updated_at_ms
             )
-            SELECT slot FROM owned
+            SELECT slot FROM owned WHERE EXISTS (SELECT FROM marked)
             """;
 
     private TransactionRows() {}
@@ -145,12 +155,20 @@ final class TransactionRows {
     }
 
     /** Writes and thereby locks the rows. Returns the lost slots. */
-    static Set<Integer> write(Connection connection, Map<Integer, Long> held, List<TransactionSnapshot> rows)
+    static Set<Integer> write(
+            Connection connection,
+            Map<Integer, Long> held,
+            List<TransactionSnapshot> rows,
+            WriteMark mark,
+            long confirmed)
             throws SQLException {
         try (PreparedStatement write = connection.prepareStatement(WRITE)) {
             SlotRows.bindAll(
                     write,
                     held,
+                    mark.writer(),
+                    mark.counter(),
+                    confirmed,
                     UnnestColumns.groupIds(rows, TransactionSnapshot::transactionalId),
                     UnnestColumns.shorts(rows, row -> GroupSlots.of(row.transactionalId())),
                     UnnestColumns.longs(rows, TransactionSnapshot::baseSlotEpoch),

@@ -78,7 +78,7 @@ public record ClusterRebuild(MetadataImage image, List<TimelinePosition> positio
                 "UPDATE rowlock.producer_id SET next_id = greatest(next_id, ?)",
                 Math.multiplyExact(seen.version(), PRODUCER_IDS_PER_VERSION));
         RollbackCheck empty =
-                new RollbackCheck(new TimelinePosition(clusterId, seen.timeline(), 0, NO_ID), null, false);
+                new RollbackCheck(new TimelinePosition(clusterId, seen.timeline(), 0, NO_ID), null, false, false);
         ClusterLock.transact(sql, WritePriority.ELECTION, tx -> RestoreRules.startTimeline(tx, seen, empty, this));
         for (TimelinePosition position : positions) {
             sql.update(END_TIMELINE, position.timeline(), position.version());

@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.PartitionProgress;
 import io.rowlock.broker.cluster.store.RetentionReport;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.WriteBatches;
 import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.broker.metrics.MetricSink;
@@ -212,6 +213,11 @@ public class PostgresMetadataStore extends StateMachineStore {
                     return batch.size();
                 }))
                 .thenAccept(reported -> {});
+    }
+
+    @Override
+    public SeenMarks seenMarks() {
+        return rollbackGuard.marks();
     }
 
     @Override

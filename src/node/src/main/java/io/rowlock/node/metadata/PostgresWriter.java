@@ -84,6 +84,21 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
             SET node_id = NULL, broker_epoch = NULL, epoch = epoch + ?, since_epoch = epoch + ?
             """;
 
+    /** The rows remain only as evidence, so that no coordinator loads them. */
+    private static final String RETIRE_PRODUCERS = """
+            WITH retired AS (
+                DELETE FROM rowlock.producer_transaction RETURNING *, epoch_bumped AND state LIKE 'Prepare%' AS ending
+            )
+            INSERT INTO rowlock.restored_producer (producer_id, transactional_id, state, committed_epoch)
+            SELECT
+                CASE WHEN ending THEN last_producer_id ELSE producer_id END, transactional_id, state,
+                CASE WHEN ending AND state = 'PrepareCommit' THEN
+                    CASE WHEN last_producer_id = producer_id THEN producer_epoch - 1 ELSE 32766 END
+                END
+            FROM retired
+            ON CONFLICT DO NOTHING
+            """;
+
     private static final String RECOVER_ALL = """
             INSERT INTO rowlock.recovering_partition (topic_id, partition_index)
             SELECT topic_id, partition_index FROM rowlock.topic_partition
@@ -220,6 +235,9 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
                 "UPDATE rowlock.cluster SET history_id = gen_random_uuid(), places_known_until = ?",
                 change.assignmentsKnownUntil());
         sql.update(FREE_SLOTS, RollbackCheck.MARGIN, RollbackCheck.MARGIN);
+        sql.update(RETIRE_PRODUCERS);
+        sql.update("DELETE FROM rowlock.pending_offset");
+        sql.update("DELETE FROM rowlock.transaction_writer");
         sql.update("DELETE FROM rowlock.replica_report WHERE NOT given_up");
         sql.update("DELETE FROM rowlock.searched_node");
         sql.update(RECOVER_ALL);

@@ -5,7 +5,10 @@ import io.rowlock.broker.cluster.rules.RestoreRules;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.cluster.store.WritePriority;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,6 +36,13 @@ final class RollbackGuard {
                 given.history_id = c.history_id
                     OR EXISTS (SELECT 1 FROM rowlock.former_history AS f WHERE f.history_id = given.history_id)
             FROM rowlock.cluster AS c, (SELECT ?::uuid AS history_id) AS given
+            """;
+
+    private static final String LACKS_MARK = """
+            SELECT EXISTS (
+                SELECT FROM unnest(?::uuid[], ?::bigint[], ?::bigint[]) AS seen (writer_id, id_floor, counter)
+                WHERE id_floor >= coalesce((SELECT value[1]::bigint FROM rowlock.entry WHERE kind = ?), 0)
+                  AND counter > coalesce((SELECT w.counter FROM rowlock.transaction_writer AS w WHERE w.writer_id = seen.writer_id), 0))
             """;
 
     private static final System.Logger LOG = System.getLogger(RollbackGuard.class.getName());
@@ -69,11 +79,12 @@ final class RollbackGuard {
         return transaction.call();
     }
 
-    /** Reads a delta with {@link ChangeReader}. Takes one statement if nothing changed. */
+    /** Reads a delta with {@link ChangeReader}. Takes one statement if nothing changed, and another for marks. */
     MetadataDelta changesSince(long version) throws SQLException {
         if (lastSeen != LastSeenMetadata.NONE) {
             TimelinePosition seen = lastSeen.latest();
             TimelinePosition current = check();
+            lastSeen.persistMarks();
             if (version > 0 && version == current.version() && current.equals(seen)) {
                 return new MetadataDelta(version, false, current.clusterId(), List.of(), List.of(), Set.of());
             }
@@ -95,7 +106,7 @@ final class RollbackGuard {
         TimelinePosition seen = lastSeen.latest();
         RollbackCheck check;
         try (Connection connection = dataSource.getConnection()) {
-            check = readCheck(new Sql(connection), seen);
+            check = withMarks(new Sql(connection), seen);
         }
         requireSameCluster(seen, check.current());
         if (seen != null && !check.isSameTimeline(seen)) {
@@ -124,7 +135,7 @@ final class RollbackGuard {
 
     private RollbackCheck reconcile(Sql sql, TimelinePosition seen) {
         ClusterLock.acquire(sql, WritePriority.ELECTION);
-        RollbackCheck before = readCheck(sql, seen);
+        RollbackCheck before = withMarks(sql, seen);
         List<String> nameTaken = ClusterLock.transact(
                 sql, WritePriority.ELECTION, tx -> RestoreRules.reconcile(tx, seen, before, lastSeen));
         if (!before.continues(seen)) {
@@ -132,17 +143,18 @@ final class RollbackGuard {
                     "SELECT coalesce(state_of::text, 'an unknown time') FROM rowlock.former_history WHERE history_id = ?",
                     row -> row.getString(1),
                     before.current().timeline());
-            logRestore(seen, before.current(), stateOf, nameTaken);
+            logRestore(seen, before, stateOf, nameTaken);
         }
         return readCheck(sql, seen);
     }
 
-    private static void logRestore(
-            TimelinePosition seen, TimelinePosition current, String stateOf, List<String> nameTaken) {
+    private static void logRestore(TimelinePosition seen, RollbackCheck check, String stateOf, List<String> nameTaken) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "PostgreSQL was restored to an older state: it has metadata version " + current.version() + " from "
+                "PostgreSQL was restored to an older state: it has metadata version "
+                        + check.current().version() + " from "
                         + stateOf + ", but this node has seen version " + seen.version()
+                        + (check.lacksMark() ? " and later transactions" : "")
                         + ". Each partition has no leader until all of its replicas have reported their logs (see"
                         + " rowlock.v_recovering). No records are lost. Offsets committed since that time may be lost,"
                         + " so consumers may read some records again.");
@@ -160,6 +172,27 @@ final class RollbackGuard {
         }
     }
 
+    /** Compares the marks too, unless the position already differs. */
+    private RollbackCheck withMarks(Sql sql, @Nullable TimelinePosition seen) {
+        RollbackCheck check = readCheck(sql, seen);
+        List<WriteMark> marks = lastSeen.marks().all();
+        if (seen == null || marks.isEmpty() || !check.isSameTimeline(seen)) {
+            return check;
+        }
+        boolean lacksMark = sql.single(
+                LACKS_MARK,
+                row -> row.getBoolean(1),
+                Sql.column("uuid", marks, WriteMark::writer),
+                Sql.column("int8", marks, WriteMark::floor),
+                Sql.column("int8", marks, WriteMark::counter),
+                ProducerIdFloor.STORED.name());
+        return new RollbackCheck(check.current(), check.changeIdAtSeenVersion(), check.timelineKnown(), lacksMark);
+    }
+
+    SeenMarks marks() {
+        return lastSeen.marks();
+    }
+
     private static RollbackCheck readCheck(Sql sql, @Nullable TimelinePosition seen) {
         return sql.single(
                 CHECK,
@@ -170,7 +203,7 @@ final class RollbackGuard {
                             row.getObject(2, UUID.class),
                             row.getLong(3),
                             change == null ? NO_CHANGE : change);
-                    return new RollbackCheck(current, row.getObject(5, UUID.class), row.getBoolean(6));
+                    return new RollbackCheck(current, row.getObject(5, UUID.class), row.getBoolean(6), false);
                 },
                 seen == null ? 0L : seen.version(),
                 seen == null ? NO_CHANGE : seen.timeline());

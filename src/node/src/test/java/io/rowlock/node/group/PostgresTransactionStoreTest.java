@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -22,6 +23,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,17 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
     }
 
     @Override
+    protected MetadataStore seenBy(LastSeenMetadata node) {
+        metadata.detectRollbacks(node);
+        return metadata;
+    }
+
+    @AfterEach
+    void forgetTheNode() {
+        metadata.detectRollbacks(LastSeenMetadata.NONE);
+    }
+
+    @Override
     protected GroupStore groups() {
         return groups;
     }
@@ -64,7 +77,7 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
         write(1, TransactionState.ONGOING);
         List<TransactionSnapshot> decision = List.of(state(1, TransactionState.PREPARE_COMMIT));
         CompletionStage<TransactionStore.PendingResult> late = Transaction.run(dataSource, connection -> {
-            TransactionRows.write(connection, held, decision);
+            TransactionRows.write(connection, held, decision, MARK, 0);
             PendingOffsetRows.resolve(connection, decision);
             return blocked(groups.transactions().addPendingOffsets(held, List.of(offsets(1, 10))));
         });
@@ -78,7 +91,8 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
         write(1, TransactionState.ONGOING);
         CompletionStage<Set<Integer>> decision = Transaction.run(dataSource, connection -> {
             PendingOffsetRows.add(connection, held, List.of(offsets(1, 10)));
-            return blocked(groups.transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT))));
+            return blocked(
+                    groups.transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT)), MARK, 0));
         });
         assertThat(Wait.result(decision)).isEmpty();
         assertThat(fetch()).containsExactly(10L);

@@ -2,7 +2,9 @@ package io.rowlock.broker.cluster.membership;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.io.StringReader;
@@ -33,7 +35,10 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     /** The first release drops this key when it rewrites the file, which shows that it ran on the directory. */
     private static final String SNAPSHOT_MAINTAINED = "snapshot.maintained";
 
+    private static final String MARKS = "transaction.marks";
+
     private final Disk disk;
+    private final SeenMarks marks = new SeenMarks();
     private final Path file;
     private volatile @Nullable TimelinePosition latest;
     /** The node ids in the file. */
@@ -42,6 +47,8 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     private final boolean wasSnapshotMaintained;
     /** Guarded by this. */
     private boolean snapshotMaintained;
+    /** The marks in the file. Guarded by this. */
+    private String storedMarks = "";
 
     private volatile Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
     private volatile Supplier<MetadataImage> snapshot = () -> MetadataImage.EMPTY;
@@ -70,12 +77,14 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
             if (!text.endsWith("\n") || !values.containsKey("nodes")) {
                 throw new IllegalArgumentException("it is incomplete");
             }
-            return new LastSeenMetadataFile(
+            LastSeenMetadataFile opened = new LastSeenMetadataFile(
                     disk,
                     file,
                     position(values),
                     nodes(values),
                     Boolean.parseBoolean(values.getProperty(SNAPSHOT_MAINTAINED)));
+            opened.loadMarks(values.getProperty(MARKS, ""));
+            return opened;
         } catch (NoSuchFileException missing) {
             return new LastSeenMetadataFile(disk, file, null, Set.of(), false);
         } catch (IllegalArgumentException | AccessDeniedException e) {
@@ -103,13 +112,43 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
                 .collect(Collectors.toSet());
     }
 
+    private synchronized void loadMarks(String text) {
+        storedMarks = text;
+        for (String mark : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            String[] parts = mark.split("/", -1);
+            if (parts.length != 3) {
+                throw new IllegalArgumentException("malformed mark " + mark);
+            }
+            marks.add(new WriteMark(UUID.fromString(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2])));
+        }
+    }
+
+    private String formatMarks() {
+        return marks.all().stream()
+                .map(mark -> mark.writer() + "/" + mark.floor() + "/" + mark.counter())
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public SeenMarks marks() {
+        return marks;
+    }
+
+    @Override
+    public synchronized void persistMarks() {
+        TimelinePosition position = latest;
+        if (position != null && !formatMarks().equals(storedMarks)) {
+            write(position);
+        }
+    }
+
     private String format(TimelinePosition position, Set<Integer> nodes) {
         String ids = nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return "version=1\ncluster.id=" + position.clusterId() + "\nhistory=" + position.timeline()
                 + "\nmetadata.version="
                 + position.version() + "\nchange=" + position.changeId() + "\nnodes=" + ids + "\n" + SNAPSHOT_MAINTAINED
                 + "="
-                + snapshotMaintained + "\n";
+                + snapshotMaintained + "\n" + (storedMarks.isEmpty() ? "" : MARKS + "=" + storedMarks + "\n");
     }
 
     /** Sets the source of {@link #image}. */
@@ -189,6 +228,7 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
 
     private void write(TimelinePosition position) {
         Set<Integer> nodes = nodes();
+        storedMarks = formatMarks();
         try {
             disk.replace(file, format(position, nodes).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

@@ -20,8 +20,11 @@ import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.RetentionReport;
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import java.nio.ByteBuffer;
@@ -222,6 +225,29 @@ public final class InMemoryMetadataStore extends StateMachineStore {
         }
     }
 
+    @Override
+    public SeenMarks seenMarks() {
+        return lastSeen.marks();
+    }
+
+    /** Stores the mark, unless its writer's counter is below {@code confirmed}. Returns whether it did. */
+    public boolean storeMark(WriteMark mark, long confirmed) {
+        synchronized (shared) {
+            boolean continues = shared.rows.writeCounters.getOrDefault(mark.writer(), 0L) >= confirmed;
+            if (continues) {
+                shared.rows.writeCounters.merge(mark.writer(), mark.counter(), Math::max);
+            }
+            return continues;
+        }
+    }
+
+    /** See {@link ProducerIdFloor}. */
+    public long producerIdFloor() {
+        synchronized (shared) {
+            return shared.rows.entries.get(ProducerIdFloor.STORED);
+        }
+    }
+
     /** Whether the node's lease is valid. */
     public boolean isAlive(int nodeId) {
         synchronized (shared) {
@@ -286,6 +312,11 @@ public final class InMemoryMetadataStore extends StateMachineStore {
                 rows.changeIds.computeIfAbsent(version, any -> shared.newId()));
     }
 
+    private boolean lacks(WriteMark mark) {
+        return mark.floor() >= producerIdFloor()
+                && shared.rows.writeCounters.getOrDefault(mark.writer(), 0L) < mark.counter();
+    }
+
     /** Like {@link #locked}, after checking that the store was not restored since this node's last call. */
     private <T> CompletionStage<T> checked(Supplier<T> work) {
         return locked(() -> {
@@ -295,7 +326,8 @@ public final class InMemoryMetadataStore extends StateMachineStore {
                 RollbackCheck check = new RollbackCheck(
                         currentPosition(),
                         rows.changeIds.get(seen.version()),
-                        seen.timeline().equals(rows.timeline) || rows.formerTimelines.contains(seen.timeline()));
+                        seen.timeline().equals(rows.timeline) || rows.formerTimelines.contains(seen.timeline()),
+                        lastSeen.marks().all().stream().anyMatch(this::lacks));
                 commit(tx -> RestoreRules.reconcile(tx, seen, check, lastSeen));
             }
             T result = work.get();

@@ -62,6 +62,9 @@ final class InMemoryRows {
     /** Whether each node has listed its partition directories. */
     final Map<Integer, Boolean> searchedNodes = new HashMap<>();
 
+    /** The counter of each writer of transactions. */
+    final Map<UUID, Long> writeCounters = new HashMap<>();
+
     InMemoryRows(String clusterId, UUID history) {
         this.cluster = new MetadataReader.Cluster(clusterId, 0, 0);
         this.timeline = history;
@@ -87,6 +90,7 @@ final class InMemoryRows {
         copy.recovering.addAll(recovering);
         copy.replicaReports.putAll(replicaReports);
         copy.searchedNodes.putAll(searchedNodes);
+        copy.writeCounters.putAll(writeCounters);
         return copy;
     }
 

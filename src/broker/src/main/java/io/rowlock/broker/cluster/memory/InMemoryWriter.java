@@ -182,6 +182,7 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
         rows.changeIds.clear();
         rows.assignmentsKnownUntil = change.assignmentsKnownUntil();
         rows.searchedNodes.clear();
+        rows.writeCounters.clear();
         rows.replicaReports.values().removeIf(stored -> stored.report() != null);
         rows.topics
                 .values()

@@ -10,6 +10,7 @@ import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -36,7 +37,8 @@ final class EntryRestoreRules {
             NodeFeatures.DECLARED.name(),
             AuthenticatingNodes.ANY.name(),
             ClusterSecret.STORED.name(),
-            RestoredRights.STORED.name());
+            RestoredRights.STORED.name(),
+            ProducerIdFloor.STORED.name());
 
     private final MetadataTransaction tx;
     private final MetadataEntries stored;

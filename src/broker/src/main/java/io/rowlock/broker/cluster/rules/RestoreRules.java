@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.rules.MetadataChange.TimelineStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,12 +97,21 @@ public final class RestoreRules {
         tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
         EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
         long assignmentsKnownUntil = check.assignmentsKnownUntil(image);
-        tx.add(new ProducerIdsAllocated(tx.read().nextProducerId() + RollbackCheck.PRODUCER_IDS_MARGIN));
+        retireProducerIds(node);
         tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));
         if (!all.isEmpty() && seen.version() > assignmentsKnownUntil) {
             searchDirectories(tx, node, all);
         }
         return nameTaken;
+    }
+
+    /** The node may know a higher floor than the store, if the same backup was restored before. */
+    private void retireProducerIds(LastSeenMetadata node) {
+        long known = Math.max(
+                ProducerIdFloor.of(node.imageOrSnapshot()), node.marks().floor());
+        long floor = Math.max(tx.read().nextProducerId(), known) + RollbackCheck.PRODUCER_IDS_MARGIN;
+        tx.add(new ProducerIdsAllocated(floor));
+        ProducerIdFloor.set(tx.entries(), floor);
     }
 
     /** Adds the topics and partitions that the store lacks. Deletes nothing. */

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param current the store's position
  * @param changeIdAtSeenVersion the store's change id for the seen version number; null if it has none
  * @param timelineKnown whether the seen timeline is the current one, or one that the store has recorded as ended
+ * @param lacksMark whether the store lacks a {@link io.rowlock.broker.cluster.store.WriteMark} of its current timeline
  */
 public record RollbackCheck(
-        TimelinePosition current, @Nullable UUID changeIdAtSeenVersion, boolean timelineKnown) {
+        TimelinePosition current, @Nullable UUID changeIdAtSeenVersion, boolean timelineKnown, boolean lacksMark) {
 
     /**
      * How far versions and broker epochs jump at a new timeline, so that values of the lost timeline are not reused.
@@ -35,7 +36,8 @@ public record RollbackCheck(
         if (!seen.timeline().equals(current.timeline())) {
             return timelineKnown;
         }
-        return seen.version() <= current.version()
+        return !lacksMark
+                && seen.version() <= current.version()
                 && (changeIdAtSeenVersion == null || changeIdAtSeenVersion.equals(seen.changeId()));
     }
 

@@ -49,6 +49,14 @@ public interface LastSeenMetadata {
         return image();
     }
 
+    /** The transaction writes that the node knows of. The default forgets them. */
+    default SeenMarks marks() {
+        return new SeenMarks();
+    }
+
+    /** Persists {@link #marks} if they have changed. Each poll calls it, and no transaction waits for it. May block. */
+    default void persistMarks() {}
+
     /** Whether a client listener of the node authenticates. */
     default boolean authenticates() {
         return false;

@@ -107,4 +107,7 @@ public interface MetadataStore {
 
     /** Calls {@code hint} when the metadata may have changed. A hint only prompts an early poll, and may be lost. */
     void onChangeHint(Runnable hint);
+
+    /** The marks that this node's calls compare with the store. A missing one starts a new timeline. */
+    SeenMarks seenMarks();
 }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.group.store;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,13 +51,53 @@ public final class InMemoryGroupStore implements GroupStore {
     private final Map<Integer, Slot> slots = new HashMap<>();
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
-    private final InMemoryTransactionStore transactions = new InMemoryTransactionStore(this);
+    private final InMemoryTransactionStore transactions;
     private long lastEpoch;
+    /** The floor at the previous call. A higher one shows a new timeline. */
+    private long producerIdFloor;
 
     /** @param metadata the same cluster's metadata, which says which topics exist and which nodes are alive */
     public InMemoryGroupStore(InMemoryMetadataStore metadata, Clock clock) {
         this.metadata = metadata;
         this.clock = clock;
+        this.transactions = new InMemoryTransactionStore(this, metadata);
+    }
+
+    /** Copies this store and its metadata store. Running the result restores both. */
+    public synchronized Runnable backUp() {
+        followTimeline();
+        Runnable restoreMetadata = metadata.backUp();
+        InMemoryGroupStore copy = new InMemoryGroupStore(metadata, clock);
+        copy.copyFrom(this);
+        return () -> {
+            synchronized (this) {
+                restoreMetadata.run();
+                copyFrom(copy);
+            }
+        };
+    }
+
+    private void copyFrom(InMemoryGroupStore other) {
+        slots.clear();
+        slots.putAll(other.slots);
+        groups.clear();
+        groups.putAll(other.groups);
+        offsets.clear();
+        other.offsets.forEach((id, ofGroup) -> offsets.put(id, new HashMap<>(ofGroup)));
+        transactions.copyFrom(other.transactions);
+        lastEpoch = other.lastEpoch;
+        producerIdFloor = other.producerIdFloor;
+    }
+
+    /** Frees all slots and retires all transactional ids after the start of a timeline, as PostgreSQL does during it. */
+    private void followTimeline() {
+        long floor = metadata.producerIdFloor();
+        if (floor > producerIdFloor) {
+            lastEpoch += RollbackCheck.MARGIN;
+            slots.replaceAll((number, slot) -> new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch)));
+            transactions.onTimelineStarted();
+        }
+        producerIdFloor = floor;
     }
 
     public synchronized Contents contents() {
@@ -335,6 +376,7 @@ public final class InMemoryGroupStore implements GroupStore {
     <T> CompletionStage<T> inTransaction(Supplier<T> transaction) {
         try {
             synchronized (this) {
+                followTimeline();
                 return CompletableFuture.completedFuture(transaction.get());
             }
         } catch (RuntimeException e) {

@@ -1,6 +1,9 @@
 package io.rowlock.broker.group.store;
 
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.WriteMark;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,11 +18,16 @@ import java.util.stream.Stream;
 final class InMemoryTransactionStore implements TransactionStore {
 
     private final InMemoryGroupStore groups;
+    private final InMemoryMetadataStore metadata;
     private final Map<String, TransactionSnapshot> transactions = new TreeMap<>();
     /** Each list is in the order of acceptance, and is not empty. */
     private final Map<OffsetKey, List<PendingOffset>> pending = new LinkedHashMap<>();
 
-    InMemoryTransactionStore(InMemoryGroupStore groups) {
+    /** The epoch of each unfinished V2 commit of an earlier timeline, by producer id. */
+    private final Map<Long, Integer> restoredCommits = new HashMap<>();
+
+    InMemoryTransactionStore(InMemoryGroupStore groups, InMemoryMetadataStore metadata) {
+        this.metadata = metadata;
         this.groups = groups;
     }
 
@@ -46,10 +54,14 @@ final class InMemoryTransactionStore implements TransactionStore {
     }
 
     @Override
-    public CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> given) {
+    public CompletionStage<Set<Integer>> write(
+            Map<Integer, Long> held, List<TransactionSnapshot> given, WriteMark mark, long confirmed) {
         return groups.inTransaction(() -> {
             given.forEach(each -> GroupWriteValidator.checkGroup(held, each.transactionalId()));
             Set<Integer> lost = groups.lost(held);
+            if (lost.size() == held.size() || !metadata.storeMark(mark, confirmed)) {
+                return Set.copyOf(held.keySet());
+            }
             for (TransactionSnapshot each : given) {
                 if (!lost.contains(GroupSlots.of(each.transactionalId()))) {
                     put(each);
@@ -82,6 +94,15 @@ final class InMemoryTransactionStore implements TransactionStore {
                 return;
             }
         }
+    }
+
+    @Override
+    public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
+        return groups.inTransaction(() -> found.stream()
+                .map(each -> restoredCommits.getOrDefault(each.producerId(), -1) == each.epoch()
+                        ? each.with(RestoredTransaction.Outcome.COMMITTED)
+                        : each)
+                .toList());
     }
 
     @Override
@@ -132,6 +153,25 @@ final class InMemoryTransactionStore implements TransactionStore {
     }
 
     // The group store calls these with its lock held.
+
+    void onTimelineStarted() {
+        for (TransactionSnapshot each : transactions.values()) {
+            if (each.state() == TransactionState.PREPARE_COMMIT && each.epochBumped()) {
+                restoredCommits.put(each.markerProducerId(), each.markerEpoch() - 1);
+            }
+        }
+        transactions.clear();
+        pending.clear();
+    }
+
+    void copyFrom(InMemoryTransactionStore other) {
+        transactions.clear();
+        transactions.putAll(other.transactions);
+        pending.clear();
+        other.pending.forEach((key, ofKey) -> pending.put(key, new ArrayList<>(ofKey)));
+        restoredCommits.clear();
+        restoredCommits.putAll(other.restoredCommits);
+    }
 
     /** Records a commit outside of any transaction. */
     void onCommitted(OffsetKey key) {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.group.store;
 
+import io.rowlock.broker.cluster.store.WriteMark;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +26,13 @@ public interface TransactionStore {
      * Inserts, replaces or deletes each id. The list must not contain an id twice. A decision takes effect on the
      * pending offsets atomically: an abort drops them, and a commit turns them into committed offsets. A pending offset
      * never replaces an offset that was accepted after it.
+     *
+     * @param mark stored with the ids, unless all slots are lost
+     * @param confirmed the counter of the writer's last successful write, or 0. If the store lacks that write, it changes
+     *     nothing and reports all slots as lost
      */
-    CompletionStage<Set<Integer>> write(Map<Integer, Long> held, List<TransactionSnapshot> transactions);
+    CompletionStage<Set<Integer>> write(
+            Map<Integer, Long> held, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed);
 
     /**
      * Persists pending offsets, if their transaction is ongoing with that producer id, epoch and number. They prevent
@@ -36,6 +42,12 @@ public interface TransactionStore {
      * @param held the slots of the groups, not those of the transactional ids
      */
     CompletionStage<PendingResult> addPendingOffsets(Map<Integer, Long> held, List<TransactionalOffsets> requests);
+
+    /**
+     * Records the outcomes, and returns them in order. An outcome becomes COMMITTED if the restored store had an unfinished
+     * V2 commit for that producer id and epoch. A new timeline retains these decisions, and deletes all ids and pending offsets.
+     */
+    CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found);
 
     /**
      * The result of {@link #addPendingOffsets}.

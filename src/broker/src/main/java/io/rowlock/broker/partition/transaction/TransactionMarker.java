@@ -45,6 +45,12 @@ public record TransactionMarker(
                 open.producerId(), open.producerEpoch(), false, 0, false, -1, open.firstOffset(), onlyIfLastSequence);
     }
 
+    /** Commits exactly this V2 transaction, without a coordinator. */
+    public static TransactionMarker commitOf(OpenTransaction open) {
+        return new TransactionMarker(
+                open.producerId(), (short) (open.producerEpoch() + 1), true, 0, true, -1, open.firstOffset());
+    }
+
     /** Whether a leader issued the marker. It then repeats the log's coordinator epoch, so that it fences no coordinator. */
     public boolean isRepair() {
         return onlyIfFirstOffset >= 0;

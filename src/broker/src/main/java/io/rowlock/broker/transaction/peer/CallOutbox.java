@@ -1,11 +1,13 @@
 package io.rowlock.broker.transaction.peer;
 
+import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.TransactionCallsRequest;
 import io.rowlock.protocol.message.TransactionCallsRequest.CallResult;
 import io.rowlock.protocol.message.TransactionCallsRequest.MarkerCall;
+import io.rowlock.protocol.message.TransactionCallsRequest.SenderMark;
 import io.rowlock.protocol.message.TransactionCallsRequest.VerifyCall;
 import io.rowlock.protocol.message.TransactionCallsResponse;
 import java.time.Duration;
@@ -29,6 +31,7 @@ final class CallOutbox {
     private final int sender;
     private final int receiver;
     private final PeerRequests peers;
+    private final SeenMarks marks;
     private final Consumer<Long> onUndelivered;
 
     // Guarded by this object's lock.
@@ -38,10 +41,11 @@ final class CallOutbox {
     private boolean sending;
 
     /** @param onUndelivered receives the id of each call that may not have arrived */
-    CallOutbox(int sender, int receiver, PeerRequests peers, Consumer<Long> onUndelivered) {
+    CallOutbox(int sender, int receiver, PeerRequests peers, SeenMarks marks, Consumer<Long> onUndelivered) {
         this.sender = sender;
         this.receiver = receiver;
         this.peers = peers;
+        this.marks = marks;
         this.onUndelivered = onUndelivered;
     }
 
@@ -90,6 +94,12 @@ final class CallOutbox {
         return sending
                 ? new TransactionCallsRequest()
                         .setNodeId(sender)
+                        .setMarks(marks.own().stream()
+                                .map(mark -> new SenderMark()
+                                        .setWriter(mark.writer())
+                                        .setFloor(mark.floor())
+                                        .setCounter(mark.counter()))
+                                .toList())
                         .setVerifications(take(verifications))
                         .setMarkers(take(markers))
                         .setResults(take(results))

@@ -9,6 +9,7 @@ import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongPredicate;
 
 /** Writes markers to the partitions that this node leads. Thread-safe. */
 public final class LeaderMarkers {
@@ -17,12 +18,19 @@ public final class LeaderMarkers {
     public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final ReplicaManager partitions;
+    private final LongPredicate retired;
 
-    public LeaderMarkers(ReplicaManager partitions) {
+    /** @param retired whether a producer id belongs to an earlier timeline */
+    public LeaderMarkers(ReplicaManager partitions, LongPredicate retired) {
+        this.retired = retired;
         this.partitions = partitions;
     }
 
     CompletionStage<ErrorCode> write(PartitionId id, int leaderEpoch, TransactionMarker marker) {
+        if (retired.test(marker.producerId())) {
+            // Leaders decide such transactions from the markers in the logs, so no marker may arrive late.
+            return CompletableFuture.completedFuture(ErrorCode.TRANSACTION_COORDINATOR_FENCED);
+        }
         PartitionLookup lookup = partitions.find(id.topicId(), "", id.index());
         Partition partition = lookup.partition();
         return partition == null

@@ -1,6 +1,8 @@
 package io.rowlock.broker.transaction.peer;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.SeenMarks;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
 import io.rowlock.broker.partition.transaction.TransactionVerifier.Result;
 import io.rowlock.broker.peer.PeerRequests;
@@ -51,6 +53,7 @@ public final class TransactionCalls implements MarkerSender.Transport {
 
     private final int nodeId;
     private final PeerRequests peers;
+    private final SeenMarks marks;
     private final LocalCoordinator coordinator;
     private final LeaderMarkers leader;
     private final Scheduler scheduler;
@@ -62,12 +65,14 @@ public final class TransactionCalls implements MarkerSender.Transport {
     public TransactionCalls(
             int nodeId,
             PeerRequests peers,
+            SeenMarks marks,
             LocalCoordinator coordinator,
             LeaderMarkers leader,
             Scheduler scheduler,
             long firstCallId) {
         this.nodeId = nodeId;
         this.peers = peers;
+        this.marks = marks;
         this.coordinator = coordinator;
         this.leader = leader;
         this.scheduler = scheduler;
@@ -137,10 +142,11 @@ public final class TransactionCalls implements MarkerSender.Transport {
     }
 
     private CallOutbox outbox(int target) {
-        return outboxes.computeIfAbsent(target, absent -> new CallOutbox(nodeId, target, peers, this::fail));
+        return outboxes.computeIfAbsent(target, absent -> new CallOutbox(nodeId, target, peers, marks, this::fail));
     }
 
     private CompletionStage<TransactionCallsResponse> receive(TransactionCallsRequest request) {
+        request.marks().forEach(mark -> marks.add(new WriteMark(mark.writer(), mark.floor(), mark.counter())));
         for (CallResult result : request.results()) {
             Pending call = pending.remove(result.callId());
             if (call != null) {

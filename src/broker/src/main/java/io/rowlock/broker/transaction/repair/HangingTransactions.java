@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class HangingTransactions {
 
     private final TransactionStore store;
+    private final RestoreGuard guard;
 
-    HangingTransactions(TransactionStore store) {
+    HangingTransactions(TransactionStore store, RestoreGuard guard) {
+        this.guard = guard;
         this.store = store;
     }
 
@@ -27,7 +29,7 @@ final class HangingTransactions {
      * Checks all transactions with one query. They must have been read from the logs before this call, because a partition
      * is stored from before its first record until after its marker.
      *
-     * @return a result for each transaction; INVALID_TXN_STATE if a coordinator will end it
+     * @return a result for each transaction; INVALID_TXN_STATE if a coordinator will end it, or if the store was restored
      */
     CompletionStage<List<ErrorCode>> abort(List<LedTransaction> candidates) {
         if (candidates.isEmpty()) {
@@ -41,9 +43,13 @@ final class HangingTransactions {
                 byProducerId.put(row.producer().producerId(), row);
                 byProducerId.put(row.producer().lastProducerId(), row);
             }
-            return Stages.forEach(
+            boolean allListed = candidates.stream()
+                    .allMatch(
+                            each -> isListed(each, byProducerId.get(each.open().producerId())));
+            CompletionStage<?> confirmed = allListed ? CompletableFuture.completedFuture(null) : guard.confirm();
+            return confirmed.thenCompose(done -> Stages.forEach(
                     candidates,
-                    each -> abortUnlessListed(each, byProducerId.get(each.open().producerId())));
+                    each -> abortUnlessListed(each, byProducerId.get(each.open().producerId()))));
         });
     }
 
@@ -53,8 +59,8 @@ final class HangingTransactions {
                 && row.partitions().contains(led.id());
     }
 
-    private static CompletionStage<ErrorCode> abortUnlessListed(LedTransaction led, @Nullable TransactionSnapshot row) {
-        if (isListed(led, row)) {
+    private CompletionStage<ErrorCode> abortUnlessListed(LedTransaction led, @Nullable TransactionSnapshot row) {
+        if (isListed(led, row) || guard.isRetired(led.open().producerId())) {
             return CompletableFuture.completedFuture(ErrorCode.INVALID_TXN_STATE);
         }
         OpenTransaction open = led.open();

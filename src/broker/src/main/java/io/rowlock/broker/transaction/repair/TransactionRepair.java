@@ -1,7 +1,9 @@
 package io.rowlock.broker.transaction.repair;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.partition.Partition;
@@ -13,10 +15,12 @@ import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Periodically checks the open transactions in the partitions that this node leads. One check runs at a time. It calls
@@ -29,7 +33,12 @@ public final class TransactionRepair {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final long SUSPECT_AFTER_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** After a restore, leaders check each second for this long. */
+    private static final int RESTORE_CHECKS = 30;
+
     private final ReplicaManager partitions;
+    private final RestoreGuard guard;
+    private final RestoredTransactions restored;
     private final HangingTransactions hanging;
     private final Executor scans;
     private final Clock clock;
@@ -40,9 +49,16 @@ public final class TransactionRepair {
 
     /** @param scans runs the pass over all partitions */
     public TransactionRepair(
-            ReplicaManager partitions, TransactionStore store, Executor scans, Clock clock, Scheduler scheduler) {
+            ReplicaManager partitions,
+            TransactionStore store,
+            RestoreGuard guard,
+            Executor scans,
+            Clock clock,
+            Scheduler scheduler) {
         this.partitions = partitions;
-        this.hanging = new HangingTransactions(store);
+        this.hanging = new HangingTransactions(store, guard);
+        this.guard = guard;
+        this.restored = new RestoredTransactions(store, new CommitEvidence(partitions, guard, scans));
         this.scans = scans;
         this.clock = clock;
         this.scheduler = scheduler;
@@ -53,6 +69,22 @@ public final class TransactionRepair {
         scheduler.scheduleAligned(INTERVAL, () -> {
             if (!stopped) {
                 start();
+                check();
+            }
+        });
+    }
+
+    /** Listens to metadata changes. */
+    public void onChange(MetadataImage previous, MetadataImage next) {
+        if (ProducerIdFloor.of(next) != ProducerIdFloor.of(previous)) {
+            checkEachSecond(RESTORE_CHECKS);
+        }
+    }
+
+    private void checkEachSecond(int times) {
+        scheduler.schedule(Duration.ofSeconds(1), () -> {
+            if (!stopped && times > 0) {
+                checkEachSecond(times - 1);
                 check();
             }
         });
@@ -92,9 +124,14 @@ public final class TransactionRepair {
 
     private CompletionStage<List<ErrorCode>> repair(List<LedTransaction> open) {
         long now = clock.monotonicNanos();
-        return hanging.abort(open.stream()
+        Map<Boolean, List<LedTransaction>> byRetired = open.stream()
+                .collect(Collectors.partitioningBy(
+                        each -> guard.isRetired(each.open().producerId())));
+        List<LedTransaction> suspects = byRetired.getOrDefault(false, List.of()).stream()
                 .filter(each -> now - each.open().openSinceNanos() > SUSPECT_AFTER_NANOS)
-                .toList());
+                .toList();
+        return restored.end(byRetired.getOrDefault(true, List.of()), false)
+                .thenCombine(hanging.abort(suspects), (ended, aborted) -> aborted);
     }
 
     /**
@@ -118,7 +155,7 @@ public final class TransactionRepair {
             if (found.get(0).open().producerEpoch() != epoch) {
                 return CompletableFuture.completedFuture(ErrorCode.INVALID_PRODUCER_EPOCH);
             }
-            return hanging.abort(found)
+            return (guard.isRetired(producerId) ? restored.end(found, true) : hanging.abort(found))
                     .handle((results, failure) -> failure == null ? results.get(0) : ErrorCode.BROKER_NOT_AVAILABLE);
         });
     }

@@ -86,4 +86,9 @@ public abstract class ForwardingStore implements MetadataStore {
     public <T> CompletionStage<Committed<T>> updateEntries(Function<EntryEditor, T> rule) {
         return store.updateEntries(rule);
     }
+
+    @Override
+    public SeenMarks seenMarks() {
+        return store.seenMarks();
+    }
 }

@@ -3,6 +3,7 @@ package io.rowlock.broker.group.store;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -25,5 +26,10 @@ class InMemoryTransactionStoreTest extends TransactionStoreContract {
     @Override
     protected GroupStore groups() {
         return groups;
+    }
+
+    @Override
+    protected MetadataStore seenBy(LastSeenMetadata node) {
+        return metadata.seenBy(node);
     }
 }

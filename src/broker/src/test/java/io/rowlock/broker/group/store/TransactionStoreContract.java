@@ -2,23 +2,32 @@ package io.rowlock.broker.group.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.SeenMarks;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The contract tests of {@link TransactionStore}. An implementation's test gives each test an empty cluster. */
 @Timeout(180)
 public abstract class TransactionStoreContract {
+
+    protected static final WriteMark MARK = new WriteMark(new UUID(7, 7), 0, 1);
 
     protected Map<Integer, Long> held = Map.of();
     protected final UUID topic = new UUID(5, 5);
@@ -27,6 +36,9 @@ public abstract class TransactionStoreContract {
     protected abstract MetadataStore metadata();
 
     protected abstract GroupStore groups();
+
+    /** The metadata store for a node that detects restores. */
+    protected abstract MetadataStore seenBy(LastSeenMetadata node);
 
     /** Call it before each test, once the cluster is empty. */
     protected final void createNodeAndTopic() {
@@ -51,7 +63,7 @@ public abstract class TransactionStoreContract {
     }
 
     protected final void write(long producerId, TransactionState state) {
-        assertThat(Wait.result(groups().transactions().write(held, List.of(state(producerId, state)))))
+        assertThat(Wait.result(groups().transactions().write(held, List.of(state(producerId, state)), MARK, 0)))
                 .isEmpty();
     }
 
@@ -96,11 +108,11 @@ public abstract class TransactionStoreContract {
                 11,
                 12);
         TransactionStore store = groups().transactions();
-        Wait.result(store.write(held, List.of(odd)));
+        Wait.result(store.write(held, List.of(odd), MARK, 0));
         assertThat(Wait.result(store.load(Set.of(GroupSlots.of("a\0b"))))).containsExactly(odd);
         assertThat(Wait.result(store.findByProducerIds(Set.of(7L)))).containsExactly(odd);
         assertThat(Wait.result(store.findByProducerIds(Set.of(8L, 9L)))).containsExactly(odd);
-        Wait.result(store.write(held, List.of(odd.finished(TransactionState.DEAD, 13))));
+        Wait.result(store.write(held, List.of(odd.finished(TransactionState.DEAD, 13)), MARK, 0));
         assertThat(Wait.result(store.load(held.keySet()))).isEmpty();
     }
 
@@ -158,7 +170,8 @@ public abstract class TransactionStoreContract {
     void aFencedCoordinatorChangesNothing() {
         begin(1, 10);
         Wait.result(groups().acquireSlots(1, brokerEpoch));
-        assertThat(Wait.result(groups().transactions().write(held, List.of(state(1, TransactionState.PREPARE_COMMIT)))))
+        assertThat(Wait.result(groups().transactions()
+                        .write(held, List.of(state(1, TransactionState.PREPARE_COMMIT)), MARK, 0)))
                 .isEqualTo(held.keySet());
         assertThat(add(offsets(1, 11)))
                 .isEqualTo(new TransactionStore.PendingResult(held.keySet(), Set.of(), Set.of(), Set.of()));
@@ -183,5 +196,89 @@ public abstract class TransactionStoreContract {
         assertThat(add(offsets(3, 31)).missingTopics()).containsExactly(topic);
         write(3, TransactionState.PREPARE_COMMIT);
         assertThat(fetch()).isEmpty();
+    }
+
+    @Test
+    void aWriterCannotContinuePastALostWrite() {
+        write(1, TransactionState.ONGOING);
+        TransactionStore store = groups().transactions();
+        List<TransactionSnapshot> decision = List.of(state(1, TransactionState.PREPARE_ABORT));
+        for (int counter = 3; counter <= 4; counter++) {
+            assertThat(Wait.result(store.write(held, decision, new WriteMark(MARK.writer(), 0, counter), 2)))
+                    .isEqualTo(held.keySet());
+        }
+        assertThat(Wait.result(store.load(held.keySet()))).containsExactly(state(1, TransactionState.ONGOING));
+        assertThat(Wait.result(store.write(held, decision, new WriteMark(MARK.writer(), 0, 5), 1)))
+                .isEmpty();
+    }
+
+    @Test
+    void aMissingMarkStartsOneTimelineThatRetainsOnlyV2Commits() {
+        TransactionStore store = groups().transactions();
+        begin(1, 10);
+        write(2, TransactionState.PREPARE_COMMIT);
+        ProducerEpochs bumped = new ProducerEpochs(3, (short) 1, 3, (short) 0);
+        Wait.result(store.write(
+                held,
+                List.of(new TransactionSnapshot(
+                        "v2", 0, bumped, 5, TransactionState.PREPARE_COMMIT, 1, true, Set.of(), 0, 0)),
+                MARK,
+                0));
+        MetadataStore node = seenBy(new Seen());
+        node.seenMarks().add(MARK);
+        // The first poll gives the node a position.
+        assertThat(List.of(floor(node), floor(node))).containsOnly(0L);
+
+        node.seenMarks().add(new WriteMark(MARK.writer(), 0, 2));
+        long raised = floor(node);
+        assertThat(floor(node)).isEqualTo(raised).isGreaterThan(3);
+        assertThat(Wait.result(store.load(held.keySet()))).isEmpty();
+        assertThat(fetch()).isEmpty();
+        assertThat(Wait.result(store.write(held, List.of(state(1, TransactionState.ONGOING)), MARK, 0)))
+                .isEqualTo(held.keySet());
+        assertThat(Wait.result(
+                        store.recordRestored(List.of(restored(1, 0), restored(2, 0), restored(3, 0), restored(3, 1)))))
+                .extracting(each -> each.outcome().name())
+                .containsExactly("ABORTED", "ABORTED", "COMMITTED", "ABORTED");
+    }
+
+    private RestoredTransaction restored(long producerId, int epoch) {
+        return new RestoredTransaction(
+                producerId, (short) epoch, new PartitionId(topic, 0), epoch, RestoredTransaction.Outcome.ABORTED);
+    }
+
+    private static long floor(MetadataStore node) {
+        return ProducerIdFloor.of(MetadataImage.EMPTY.apply(Wait.result(node.changesSince(0))));
+    }
+
+    /** A node without an image. */
+    private static final class Seen implements LastSeenMetadata {
+        private final SeenMarks marks = new SeenMarks();
+        private volatile @Nullable TimelinePosition latest;
+
+        @Override
+        public @Nullable TimelinePosition latest() {
+            return latest;
+        }
+
+        @Override
+        public void advanceTo(TimelinePosition position) {
+            latest = position;
+        }
+
+        @Override
+        public MetadataImage image() {
+            return MetadataImage.EMPTY;
+        }
+
+        @Override
+        public Set<Integer> nodes() {
+            return Set.of();
+        }
+
+        @Override
+        public SeenMarks marks() {
+            return marks;
+        }
     }
 }

@@ -3,10 +3,15 @@ package io.rowlock.broker.transaction.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.FixedRandom;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.SeenMarks;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.store.ProducerEpochs;
@@ -16,6 +21,7 @@ import io.rowlock.broker.group.store.TransactionState;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.SimulatedPartitions;
 import io.rowlock.broker.partition.transaction.OpenTransaction;
+import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.wait.Wait;
@@ -37,6 +43,7 @@ class TransactionRepairTest {
     private final InMemoryGroupStore groups = new InMemoryGroupStore(metadata, sim.clock);
     private Map<Integer, Long> held = Map.of();
     private Partition partition;
+    private MetadataImage image = MetadataImage.EMPTY;
 
     @BeforeEach
     void start() throws IOException {
@@ -46,7 +53,14 @@ class TransactionRepairTest {
         sim.policy = SimulatedPartitions.ASYNC;
         sim.start();
         partition = sim.assign(SimulatedPartitions.topic("t", 1, 0));
-        new TransactionRepair(sim.partitions(), groups.transactions(), Runnable::run, sim.clock, sim.scheduler).start();
+        RestoreGuard guard =
+                new RestoreGuard(1, () -> image, this::poll, new PeerRequests(1, () -> image), new SeenMarks());
+        new TransactionRepair(sim.partitions(), groups.transactions(), guard, Runnable::run, sim.clock, sim.scheduler)
+                .start();
+    }
+
+    private CompletionStage<?> poll() {
+        return metadata.changesSince(0).thenAccept(delta -> image = MetadataImage.EMPTY.apply(delta));
     }
 
     private void produce(long producerId) {
@@ -63,7 +77,8 @@ class TransactionRepairTest {
     private void store(long producerId, TransactionState state, Set<PartitionId> partitions) {
         TransactionSnapshot row = new TransactionSnapshot(
                 "id", 0, ProducerEpochs.first(producerId), 900_000, state, 1, false, partitions, 0, 0);
-        assertThat(Wait.result(groups.transactions().write(held, List.of(row)))).isEmpty();
+        assertThat(Wait.result(groups.transactions().write(held, List.of(row), new WriteMark(new UUID(7, 7), 0, 1), 0)))
+                .isEmpty();
     }
 
     private List<Long> openAfter(int seconds) {
@@ -85,5 +100,21 @@ class TransactionRepairTest {
         store(7, TransactionState.ONGOING, Set.of(new PartitionId(new UUID(9, 9), 0)));
         assertThat(openAfter(10)).isEmpty();
         assertThat(partition.view().lastStableOffset()).isEqualTo(4);
+    }
+
+    /** The node learns of the restore only from the poll that follows its query. */
+    @Test
+    void aRestoredTransactionIsNotHangingAndWaitsUntilEveryPartitionHasReported() {
+        produce(8);
+        UUID unreported = new UUID(9, 9);
+        Wait.result(
+                metadata.createTopics(List.of(new NewTopic(unreported, "u", false, List.of(List.of(1)), Map.of()))));
+        Wait.result(metadata.updateEntries(entries -> {
+            ProducerIdFloor.set(entries, 100);
+            return true;
+        }));
+        assertThat(openAfter(120)).containsExactly(8L);
+        Wait.result(metadata.deleteTopics(List.of(unreported)));
+        assertThat(openAfter(21)).isEmpty();
     }
 }

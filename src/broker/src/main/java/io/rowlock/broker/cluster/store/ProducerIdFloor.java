@@ -1,0 +1,29 @@
+package io.rowlock.broker.cluster.store;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The first producer id of the current timeline, or 0 if the store was never restored. No coordinator serves a lower id. */
+public final class ProducerIdFloor {
+
+    private static final List<String> KEY = List.of("latest");
+
+    /** {@code [latest] -> [floor]}. */
+    public static final EntryKind<Long> STORED = new EntryKind<>(
+            "producer-id-floor",
+            rows -> Long.parseLong(rows.getOrDefault(KEY, List.of("0")).get(0)));
+
+    private ProducerIdFloor() {}
+
+    public static long of(MetadataImage image) {
+        return image.entries().get(STORED);
+    }
+
+    public static void set(EntryEditor entries, long floor) {
+        entries.update(STORED, Map.of(KEY, List.of(Long.toString(floor))), Set.of());
+    }
+}
