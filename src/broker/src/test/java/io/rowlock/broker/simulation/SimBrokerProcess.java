@@ -73,7 +73,7 @@ final class SimBrokerProcess {
                 new Broker.Ports(clock, process, random, new MapLogLevels()),
                 SimThreads.of(process, random.split(), node::slowness),
                 directory,
-                new Broker.Stores(store, new SimGroupStore(world.groupStore, line), store),
+                new Broker.Stores(store, new SimGroupStore(world.groupStore, line, world.restores), store),
                 metadata,
                 Broker.Lease.of(membership));
         this.relays = world.outboxes.stream()

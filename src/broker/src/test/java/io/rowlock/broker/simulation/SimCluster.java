@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -89,9 +90,15 @@ final class SimCluster {
     void restoreStore(Runnable restore) {
         recordIsr();
         long before = lastVersion;
+        List<TransactionSnapshot> transactions = world.groupStore.contents().transactions();
         restore.run();
         topicInfo();
-        if (lastVersion < before) {
+        // Transaction writes raise no version, but their lost marks start a new timeline too.
+        boolean lostMarks = !transactions.equals(world.groupStore.contents().transactions());
+        if (lostMarks) {
+            world.events.count(lastVersion < before ? "restores that lost versions and marks" : "restores that lost only marks");
+        }
+        if (lastVersion < before || lostMarks) {
             world.events.count("stores put back");
             oldUntil = lastVersion + RollbackCheck.MARGIN;
             inSyncDisks.onStoreRestored();

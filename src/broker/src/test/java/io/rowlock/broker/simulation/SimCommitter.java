@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import java.util.ArrayList;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The only committer of its group. It commits increasing offsets to the current coordinator, so a fetched offset must
- * be the last one that it committed or tried to commit.
+ * be the last one that it committed or tried to commit. A restore of the store may rewind it to the backup.
  */
 final class SimCommitter {
     private static final int FIND_VERSION = 4;
@@ -30,14 +31,15 @@ final class SimCommitter {
     private static final int PAUSE_MILLIS_MAX = 400;
     private static final int PER_MILLE_FETCHES = 300;
 
+    private record Commit(long offset, long sentMillis, long acknowledgedMillis) {}
+
     private final SimWorld world;
     private final SimClient client;
     private final int nodes;
     private final String group;
     private int coordinator = NOBODY;
-    /** The acknowledged offset, and the requested one, which may have been committed. */
-    private long committed = -1;
-
+    private final List<Commit> acknowledged = new ArrayList<>();
+    /** The last requested offset, which may have been committed. */
     private long tried = -1;
     private boolean finishing;
     private boolean done;
@@ -90,6 +92,7 @@ final class SimCommitter {
     private void commit() {
         long offset = ++tried;
         int asked = coordinator;
+        long sentMillis = world.nowMillis();
         OffsetCommitRequest request = new OffsetCommitRequest()
                 .setGroupId(group)
                 .setGenerationIdOrMemberEpoch(-1)
@@ -102,7 +105,7 @@ final class SimCommitter {
                                 .setCommittedMetadata("")))));
         client.ask(asked, ApiKey.OFFSET_COMMIT, COMMIT_VERSION, request, answer -> {
             if (accept(answer == null ? null : errorOf((OffsetCommitResponse) answer))) {
-                committed = offset;
+                acknowledged.add(new Commit(offset, sentMillis, world.nowMillis()));
                 world.events.count("offsets committed");
             }
             later();
@@ -159,6 +162,11 @@ final class SimCommitter {
 
     private void check(long found) {
         world.events.count("committed offsets read");
+        long committed = acknowledged.stream()
+                .filter(each -> !world.restores.mayHaveLost(each.sentMillis(), each.acknowledgedMillis()))
+                .mapToLong(Commit::offset)
+                .max()
+                .orElse(-1);
         if (found < committed || found > tried) {
             throw new ClientHistory.Violation(
                     6,

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** One process's connection to the group store. */
-record SimGroupStore(GroupStore store, SimStoreConnection line) implements GroupStore {
+record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores restores) implements GroupStore {
 
     @Override
     public CompletionStage<List<SlotHolder>> slotHolders() {
@@ -105,7 +105,10 @@ record SimGroupStore(GroupStore store, SimStoreConnection line) implements Group
 
             @Override
             public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
-                return line.call(() -> real.recordRestored(found));
+                return line.call(() -> real.recordRestored(found).thenApply(rows -> {
+ restores.list(rows);
+ return rows;
+}));
             }
 
             @Override

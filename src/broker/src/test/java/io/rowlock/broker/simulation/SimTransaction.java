@@ -14,6 +14,7 @@ final class SimTransaction {
     /** Grows over all transactions of a simulation. It is also the offset that the transaction may commit. */
     final int number;
 
+    final boolean v2;
     final long beganMillis;
     final List<Write> writes = new ArrayList<>();
 
@@ -23,10 +24,14 @@ final class SimTransaction {
     /** Set before the first EndTxn that commits. All writes are acknowledged by then. */
     boolean commitRequested;
 
+    /** When the first evidence of the outcome appeared. The store had the decision by then. */
+    long decidedMillis = Long.MAX_VALUE;
+
     private boolean committed;
     private @Nullable String evidence;
 
-    SimTransaction(String transactionalId, int number, long beganMillis) {
+    SimTransaction(String transactionalId, int number, boolean v2, long beganMillis) {
+        this.v2 = v2;
         this.transactionalId = transactionalId;
         this.number = number;
         this.beganMillis = beganMillis;

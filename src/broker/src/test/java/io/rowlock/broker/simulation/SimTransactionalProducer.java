@@ -107,7 +107,7 @@ final class SimTransactionalProducer {
     }
 
     private void begin() {
-        SimTransaction transaction = history.begin(application.id);
+        SimTransaction transaction = history.begin(application.id, producer.v2());
         List<Integer> partitions = IntStream.range(0, sequences.length)
                 .filter(each -> random.chance(PARTITION_PER_MILLE))
                 .boxed()
@@ -214,7 +214,7 @@ final class SimTransactionalProducer {
                 return;
             }
             world.events.count((producer.v2() ? "V2" : "V1") + (commit ? " commits" : " aborts"));
-            transaction.observe(commit, "the EndTxn response");
+            history.observe(transaction, commit, "the EndTxn response");
             if (producer.v2()) {
                 useEpoch(response.producerId(), response.producerEpoch());
             }
@@ -224,13 +224,19 @@ final class SimTransactionalProducer {
         });
     }
 
-    /** No fault of the cluster may fail a transaction, except by delaying it past its timeout or by losing records. */
+    private boolean isRetired() {
+        return isInitialized() && producer.producerId() < world.store.producerIdFloor();
+    }
+
+    /** Only a timeout, a successor, lost records or a restored store may fail a transaction. */
     private void requireCause(String request, ErrorCode error, @Nullable SimTransaction transaction) {
         boolean fencing = error == ErrorCode.PRODUCER_FENCED || error == ErrorCode.INVALID_PRODUCER_EPOCH;
         if (fencing && transaction != null && world.nowMillis() - transaction.beganMillis >= TIMEOUT_MILLIS) {
             world.events.count("requests rejected after a transaction timeout");
         } else if ((fencing || error == ErrorCode.INVALID_PRODUCER_ID_MAPPING) && application.mayBeFenced(this)) {
             world.events.count("requests of zombies rejected");
+        } else if (error == ErrorCode.INVALID_PRODUCER_ID_MAPPING && isRetired()) {
+            world.events.count("requests of retired producers rejected");
         } else if (error != ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
                 || IntStream.range(0, sequences.length).noneMatch(cluster::wasGivenUp)) {
             throw new AssertionError(request + " of " + producer + " fails with " + error + " without a cause");

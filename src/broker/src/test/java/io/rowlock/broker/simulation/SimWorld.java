@@ -31,6 +31,7 @@ final class SimWorld {
     final InMemoryGroupStore groupStore;
     final RepeatedCalls repeatedCalls = new RepeatedCalls();
     final StoreConditions conditions = new StoreConditions();
+    final StoreRestores restores = new StoreRestores();
     final EventCounts events = new EventCounts();
 
     /** The databases whose outboxes every node relays. */

@@ -44,7 +44,8 @@ final class StoreFaults {
      */
     static void restoreBackup(FaultWindow window, SimNode any) {
         if (isSafe(window)) {
-            Runnable restore = window.world.store.backUp();
+            Runnable restore = window.world.groupStore.backUp();
+            long backupMillis = window.world.nowMillis();
             List<List<Integer>> replicas = replicas(window);
             window.laterUnlessOver(DOWN_MILLIS_MAX, () -> {
                 if (!isSafe(window)) {
@@ -60,6 +61,7 @@ final class StoreFaults {
                         window.startLater(node);
                     });
                 }
+                window.world.restores.add(backupMillis, window.world.nowMillis());
                 window.cluster.restoreStore(restore);
             });
         }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import java.util.HashMap;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.simulation.ClientHistory.Violation;
 import java.util.ArrayList;
@@ -13,32 +14,63 @@ import java.util.TreeMap;
 /**
  * Compares the outcome of each transaction in EndTxn responses, fetches, committed offsets and the final logs. It ignores
  * a partition from its first unclean election on, because that may drop records and markers.
+ *
+ * <p>A restore of the store may rewind the offsets of transactions that were not decided before the backup. It may abort
+ * records of a committed transaction only if a leader lists them. In protocol V2, that also requires that the decision is
+ * lost, and that no partition has committed the transaction.
  */
 final class TransactionHistory {
+    private record Logged(int partition, long offset, long producerId, String value) {}
+
     private final SimCluster cluster;
     private final List<SimTransaction> transactions = new ArrayList<>();
+    /** Whether each record was committed when it was first read. */
+    private final Map<Logged, Boolean> outcomes = new HashMap<>();
+    /** The same for each V2 transaction, whose partitions must agree even after a restore. */
+    private final Map<SimTransaction, Boolean> v2Outcomes = new HashMap<>();
 
     TransactionHistory(SimCluster cluster) {
         this.cluster = cluster;
     }
 
-    SimTransaction begin(String transactionalId) {
+    SimTransaction begin(String transactionalId, boolean v2) {
         SimTransaction transaction =
-                new SimTransaction(transactionalId, transactions.size(), cluster.world.nowMillis());
+                new SimTransaction(transactionalId, transactions.size(), v2, cluster.world.nowMillis());
         transactions.add(transaction);
         return transaction;
     }
 
     /** Records that a {@code read_committed} consumer delivered a record, or skipped it as aborted. */
-    void consumed(int partition, long offset, String value, boolean delivered) {
+    void consumed(int partition, long offset, long producerId, String value, boolean delivered) {
         cluster.world.events.count(delivered ? "committed records read" : "aborted records skipped");
-        observe(partition, value, delivered, "a fetch of offset " + offset + " of partition " + partition);
+        observe(new Logged(partition, offset, producerId, value), delivered, "a fetch of offset " + offset + " of partition " + partition);
     }
 
-    private void observe(int partition, String value, boolean commit, String source) {
-        if (!cluster.wasGivenUp(partition)) {
-            transactions.get(SimTransaction.numberOf(value)).observe(commit, source);
+    private void observe(Logged logged, boolean commit, String source) {
+        if (cluster.wasGivenUp(logged.partition())) {
+            return;
         }
+        SimTransaction transaction = transactions.get(SimTransaction.numberOf(logged.value()));
+        boolean listed = !commit && cluster.world.restores.isListedAsAborted(logged.producerId(), logged.partition(), logged.offset());
+        if (listed && (!transaction.v2 || mayHaveLostDecision(transaction))) {
+            cluster.world.events.count("records of listed aborts read");
+        } else {
+            observe(transaction, commit, source);
+        }
+        if (outcomes.computeIfAbsent(logged, first -> commit) != commit
+                || (transaction.v2 && v2Outcomes.computeIfAbsent(transaction, first -> commit) != commit)) {
+            throw new Violation(8, source + " contradicts an earlier read of " + transaction);
+        }
+    }
+
+    /** Records that {@code source} shows the transaction as committed or as aborted. */
+    void observe(SimTransaction transaction, boolean commit, String source) {
+        transaction.decidedMillis = Math.min(transaction.decidedMillis, cluster.world.nowMillis());
+        transaction.observe(commit, source);
+    }
+
+    private boolean mayHaveLostDecision(SimTransaction transaction) {
+        return cluster.world.restores.mayHaveLost(transaction.beganMillis, transaction.decidedMillis);
     }
 
     /** The transactions of an id whose offsets have been acknowledged so far. */
@@ -49,7 +81,7 @@ final class TransactionHistory {
     }
 
     /**
-     * Records a stable offset, or -1. A higher offset that is neither pending nor committed must have been aborted.
+     * Records a stable offset, or -1. A higher offset that is neither pending nor committed must have been aborted, or lost in a restore.
      *
      * @param earlier the result of {@link #withOffset} before the request was sent
      */
@@ -57,9 +89,15 @@ final class TransactionHistory {
         cluster.world.events.count("stable offsets read");
         String source = "the stable offset " + offset;
         if (offset >= 0) {
-            transactions.get((int) offset).observe(true, source);
+            observe(transactions.get((int) offset), true, source);
         }
-        earlier.stream().filter(each -> each.number > offset).forEach(each -> each.observe(false, source));
+        earlier.stream().filter(each -> each.number > offset && !mayHaveLostDecision(each)).forEach(each -> observe(each, false, source));
+    }
+
+    /** Whether the transaction at this offset stays open after a restore, because another partition has no leader. */
+    boolean waitsForEvidence(int partition, long firstOffset) {
+        return cluster.world.restores.isListedAsWaiting(partition, firstOffset)
+                && cluster.topicInfo().partitions().stream().anyMatch(cluster::waitsForOperator);
     }
 
     /** Checks the final logs by their markers, without the broker's index of aborted transactions. */
@@ -79,25 +117,27 @@ final class TransactionHistory {
     }
 
     private void scan(int partition, LogSnapshot log, Set<String> present) {
-        Map<Long, List<String>> open = new TreeMap<>();
+        Map<Long, List<Logged>> open = new TreeMap<>();
         long[] next = {log.startOffset()};
         while (next[0] < log.endOffset()) {
             Records.forEachBatch(ReplicaInvariants.read(log, next[0], log.endOffset()), batch -> {
                 next[0] = batch.nextOffset();
                 if (batch.isControl()) {
                     String source = "the marker at offset " + batch.baseOffset() + " of partition " + partition;
-                    for (String value :
-                            Objects.requireNonNullElse(open.remove(batch.producerId()), List.<String>of())) {
-                        observe(partition, value, Records.isCommit(batch), source);
-                        present.add(value);
+                    for (Logged logged :
+                            Objects.requireNonNullElse(open.remove(batch.producerId()), List.<Logged>of())) {
+                        observe(logged, Records.isCommit(batch), source);
+                        present.add(logged.value());
                     }
                 } else if (batch.isTransactional()) {
-                    List<String> values = open.computeIfAbsent(batch.producerId(), absent -> new ArrayList<>());
-                    Records.forEach(batch, (offset, value) -> values.add(value));
+                    List<Logged> values = open.computeIfAbsent(batch.producerId(), absent -> new ArrayList<>());
+                    Records.forEach(batch, (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value)));
                 }
             });
         }
-        if (!open.isEmpty() && !cluster.wasGivenUp(partition)) {
+        open.values().forEach(each -> each.forEach(logged -> present.add(logged.value())));
+        long firstOpen = open.values().stream().mapToLong(each -> each.get(0).offset()).min().orElse(-1);
+        if (firstOpen >= 0 && !cluster.wasGivenUp(partition) && !waitsForEvidence(partition, firstOpen)) {
             throw new Violation(4, "partition " + partition + " is stable, but has records without a marker: " + open);
         }
     }

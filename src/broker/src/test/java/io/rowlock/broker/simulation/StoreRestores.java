@@ -1,0 +1,44 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.broker.group.store.RestoredTransaction;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Records the restores of the store in one simulation, so that checks accept only the documented losses. */
+final class StoreRestores {
+
+    private record Restore(long backupMillis, long restoreMillis) {}
+
+    private final List<Restore> restores = new ArrayList<>();
+    private final List<RestoredTransaction> listed = new ArrayList<>();
+
+    void add(long backupMillis, long restoreMillis) {
+        restores.add(new Restore(backupMillis, restoreMillis));
+    }
+
+    /** Whether a restore may have lost a write that the store committed between these times. */
+    boolean mayHaveLost(long fromMillis, long untilMillis) {
+        return restores.stream()
+                .anyMatch(each -> untilMillis >= each.backupMillis() && fromMillis <= each.restoreMillis());
+    }
+
+    /** Records rows of {@code v_restored_transactions}. */
+    void list(List<RestoredTransaction> rows) {
+        listed.addAll(rows);
+    }
+
+    /** Whether a leader has listed the transaction that begins at this offset as waiting for other partitions. */
+    boolean isListedAsWaiting(int partition, long firstOffset) {
+        return listed.stream().anyMatch(row -> row.outcome() == RestoredTransaction.Outcome.WAITING
+                && row.partition().index() == partition && row.firstOffset() == firstOffset);
+    }
+
+    /** Whether a leader has listed the producer's transaction that holds the offset as aborted. */
+    boolean isListedAsAborted(long producerId, int partition, long offset) {
+        return listed.stream()
+                .anyMatch(row -> row.outcome() == RestoredTransaction.Outcome.ABORTED
+                        && row.producerId() == producerId
+                        && row.partition().index() == partition
+                        && row.firstOffset() <= offset);
+    }
+}
