@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 enum PlantedBug {
     REMOVAL_COUNTS_BEFORE_IT_IS_CONFIRMED(
             SeededReplicas.class,
-            1,
+            11,
             new Change("partition.isr.IsrState", "new LinkedHashSet<>(maximalIsr)", "new LinkedHashSet<>()")),
     ADDITION_IN_FLIGHT_IS_FORGOTTEN(
             SeededCluster.class,
-            3,
+            29,
             new Change(
                     "partition.LeaderRole",
                     "for (int member : isr.maximalIsr())",
                     "for (int member : isr.committedIsr())")),
     REGISTRATION_RAISES_NO_EPOCH(
             SeededPowerLosses.class,
-            1,
+            4,
             new Change(
                     "cluster.rules.PartitionRules", "return p.withLeader(nodeId, p.inSyncReplicas());", "return p;")),
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
             SeededCluster.class,
-            2,
+            4,
             new Change(
                     "cluster.rules.RegistrationRules",
                     "!node.directory().mayLackRecordsOf(partition.topicId())",
@@ -43,13 +43,13 @@ enum PlantedBug {
                     "long to = published.get().highWatermark();")),
     FOLLOWER_TAKES_ANSWERS_OF_ANOTHER_EPOCH(
             SeededReplicas.class,
-            6,
+            7,
             new Change(
                     "partition.FollowerLog", "follower != null && follower.follows(leaderEpoch)", "follower != null")),
     /** The fetch handler checks the epoch too, but the epoch may change before the owner runs the fetch. */
     LEADER_COUNTS_FETCHES_OF_ANOTHER_EPOCH(
             SeededReplicas.class,
-            1,
+            14,
             new Change("partition.LeaderRole", "|| fetch.leaderEpoch() != epoch || offset > end", "|| offset > end")),
     FOLLOWER_ACKNOWLEDGES_BEFORE_IT_HAS_SYNCED(
             SeededReplicas.class,
@@ -57,7 +57,7 @@ enum PlantedBug {
             new Change("partition.FollowerRole", "&& log.confirmedEndOffset() >= log.endOffset()", "")),
     LEADER_ACKNOWLEDGES_BEFORE_IT_HAS_SYNCED(
             SeededReplicas.class,
-            7,
+            23,
             new Change(
                     "partition.LeaderRole",
                     "long localEnd = log.confirmedEndOffset();",
@@ -80,7 +80,7 @@ enum PlantedBug {
     /** The coordinator does not retry a marker that met a former leader. */
     MARKER_IS_LOST(
             SeededTransactions.class,
-            43,
+            50,
             new Change(
                     "transaction.peer.MarkerSender",
                     "error == ErrorCode.NONE || error == ErrorCode.INVALID_PRODUCER_EPOCH",
@@ -88,7 +88,7 @@ enum PlantedBug {
                             + " || error == ErrorCode.NOT_LEADER_OR_FOLLOWER")),
     LATE_WRITE_AFTER_AN_ABORT(
             SeededTransactions.class,
-            1,
+            24,
             new Change(
                     "transaction.state.TransactionMachine",
                     "included ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE",
@@ -109,7 +109,7 @@ enum PlantedBug {
                     "!offset.superseded()")),
     DELAYED_V1_MARKER_ENDS_THE_NEXT_TRANSACTION(
             SeededTransactions.class,
-            21,
+            27,
             new Change(
                     "partition.LeaderTransactions",
                     "marker.transactionNumber() < current.transactionNumber()",

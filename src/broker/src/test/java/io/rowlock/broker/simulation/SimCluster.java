@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -9,6 +8,7 @@ import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -96,7 +96,8 @@ final class SimCluster {
         // Transaction writes raise no version, but their lost marks start a new timeline too.
         boolean lostMarks = !transactions.equals(world.groupStore.contents().transactions());
         if (lostMarks) {
-            world.events.count(lastVersion < before ? "restores that lost versions and marks" : "restores that lost only marks");
+            world.events.count(
+                    lastVersion < before ? "restores that lost versions and marks" : "restores that lost only marks");
         }
         if (lastVersion < before || lostMarks) {
             world.events.count("stores put back");

@@ -123,7 +123,9 @@ final class SimCommittedConsumer {
                 aborting.remove(batch.producerId());
             } else if (!batch.isControl() && batch.isTransactional()) {
                 boolean delivered = !aborting.contains(batch.producerId());
-                Records.forEach(batch, (offset, value) -> history.consumed(partition, offset, batch.producerId(), value, delivered));
+                Records.forEach(
+                        batch,
+                        (offset, value) -> history.consumed(partition, offset, batch.producerId(), value, delivered));
             }
             position = batch.nextOffset();
             readUntil = Math.max(readUntil, position);

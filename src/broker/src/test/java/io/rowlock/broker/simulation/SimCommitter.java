@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
@@ -16,6 +15,7 @@ import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.rowlock.protocol.message.OffsetFetchResponse;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +41,7 @@ final class SimCommitter {
     private final List<Commit> acknowledged = new ArrayList<>();
     /** The last requested offset, which may have been committed. */
     private long tried = -1;
+
     private boolean finishing;
     private boolean done;
 

@@ -106,9 +106,9 @@ record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores re
             @Override
             public CompletionStage<List<RestoredTransaction>> recordRestored(List<RestoredTransaction> found) {
                 return line.call(() -> real.recordRestored(found).thenApply(rows -> {
- restores.list(rows);
- return rows;
-}));
+                    restores.list(rows);
+                    return rows;
+                }));
             }
 
             @Override

@@ -29,8 +29,10 @@ final class StoreRestores {
 
     /** Whether a leader has listed the transaction that begins at this offset as waiting for other partitions. */
     boolean isListedAsWaiting(int partition, long firstOffset) {
-        return listed.stream().anyMatch(row -> row.outcome() == RestoredTransaction.Outcome.WAITING
-                && row.partition().index() == partition && row.firstOffset() == firstOffset);
+        return listed.stream()
+                .anyMatch(row -> row.outcome() == RestoredTransaction.Outcome.WAITING
+                        && row.partition().index() == partition
+                        && row.firstOffset() == firstOffset);
     }
 
     /** Whether a leader has listed the producer's transaction that holds the offset as aborted. */

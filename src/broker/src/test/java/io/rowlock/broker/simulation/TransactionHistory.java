@@ -1,9 +1,9 @@
 package io.rowlock.broker.simulation;
 
-import java.util.HashMap;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.simulation.ClientHistory.Violation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,10 @@ final class TransactionHistory {
     /** Records that a {@code read_committed} consumer delivered a record, or skipped it as aborted. */
     void consumed(int partition, long offset, long producerId, String value, boolean delivered) {
         cluster.world.events.count(delivered ? "committed records read" : "aborted records skipped");
-        observe(new Logged(partition, offset, producerId, value), delivered, "a fetch of offset " + offset + " of partition " + partition);
+        observe(
+                new Logged(partition, offset, producerId, value),
+                delivered,
+                "a fetch of offset " + offset + " of partition " + partition);
     }
 
     private void observe(Logged logged, boolean commit, String source) {
@@ -51,7 +54,8 @@ final class TransactionHistory {
             return;
         }
         SimTransaction transaction = transactions.get(SimTransaction.numberOf(logged.value()));
-        boolean listed = !commit && cluster.world.restores.isListedAsAborted(logged.producerId(), logged.partition(), logged.offset());
+        boolean listed = !commit
+                && cluster.world.restores.isListedAsAborted(logged.producerId(), logged.partition(), logged.offset());
         if (listed && (!transaction.v2 || mayHaveLostDecision(transaction))) {
             cluster.world.events.count("records of listed aborts read");
         } else {
@@ -91,7 +95,9 @@ final class TransactionHistory {
         if (offset >= 0) {
             observe(transactions.get((int) offset), true, source);
         }
-        earlier.stream().filter(each -> each.number > offset && !mayHaveLostDecision(each)).forEach(each -> observe(each, false, source));
+        earlier.stream()
+                .filter(each -> each.number > offset && !mayHaveLostDecision(each))
+                .forEach(each -> observe(each, false, source));
     }
 
     /** Whether the transaction at this offset stays open after a restore, because another partition has no leader. */
@@ -131,12 +137,17 @@ final class TransactionHistory {
                     }
                 } else if (batch.isTransactional()) {
                     List<Logged> values = open.computeIfAbsent(batch.producerId(), absent -> new ArrayList<>());
-                    Records.forEach(batch, (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value)));
+                    Records.forEach(
+                            batch,
+                            (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value)));
                 }
             });
         }
         open.values().forEach(each -> each.forEach(logged -> present.add(logged.value())));
-        long firstOpen = open.values().stream().mapToLong(each -> each.get(0).offset()).min().orElse(-1);
+        long firstOpen = open.values().stream()
+                .mapToLong(each -> each.get(0).offset())
+                .min()
+                .orElse(-1);
         if (firstOpen >= 0 && !cluster.wasGivenUp(partition) && !waitsForEvidence(partition, firstOpen)) {
             throw new Violation(4, "partition " + partition + " is stable, but has records without a marker: " + open);
         }

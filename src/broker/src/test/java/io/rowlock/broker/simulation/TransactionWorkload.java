@@ -87,7 +87,9 @@ final class TransactionWorkload implements Invariant {
             return;
         }
         leaders(topic).forEach((partition, view) -> {
-            if (view.lastStableOffset() < view.highWatermark() && !cluster.wasGivenUp(partition) && !history.waitsForEvidence(partition, view.lastStableOffset())) {
+            if (view.lastStableOffset() < view.highWatermark()
+                    && !cluster.wasGivenUp(partition)
+                    && !history.waitsForEvidence(partition, view.lastStableOffset())) {
                 throw new ClientHistory.Violation(
                         8,
                         "a transaction holds partition " + partition + " at offset " + view.lastStableOffset() + ", "
@@ -124,7 +126,8 @@ final class TransactionWorkload implements Invariant {
             if (view == null) {
                 return cluster.waitsForOperator(info);
             }
-            return (view.lastStableOffset() == view.endOffset() || history.waitsForEvidence(info.index(), view.lastStableOffset()))
+            return (view.lastStableOffset() == view.endOffset()
+                            || history.waitsForEvidence(info.index(), view.lastStableOffset()))
                     && consumers.get(info.index()).readUntil() >= view.lastStableOffset();
         });
     }

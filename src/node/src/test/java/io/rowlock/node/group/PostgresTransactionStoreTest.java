@@ -148,6 +148,17 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
         assertThat(fetch()).containsExactly(3L);
     }
 
+    /** The view also lists the aborted V1 commit, whose output an operator must recover. */
+    @Test
+    @Override
+    protected void aMissingMarkStartsOneTimelineThatRetainsOnlyV2Commits() throws Exception {
+        super.aMissingMarkStartsOneTimelineThatRetainsOnlyV2Commits();
+        assertThat(TestDatabase.ask(dataSource, """
+                        SELECT concat_ws(' ', outcome, possibly_partial, restored_state)
+                        FROM rowlock.v_restored_transactions WHERE transactional_id = 'id-2'
+                        """)).isEqualTo("ABORTED t PrepareCommit");
+    }
+
     private boolean abort(String id, long number) throws SQLException {
         return TestDatabase.ask(dataSource, "SELECT rowlock.abort_transaction('" + id + "', " + number + ")")
                 .equals("t");

@@ -213,7 +213,7 @@ public abstract class TransactionStoreContract {
     }
 
     @Test
-    void aMissingMarkStartsOneTimelineThatRetainsOnlyV2Commits() {
+    protected void aMissingMarkStartsOneTimelineThatRetainsOnlyV2Commits() throws Exception {
         TransactionStore store = groups().transactions();
         begin(1, 10);
         write(2, TransactionState.PREPARE_COMMIT);
