@@ -85,9 +85,13 @@ class DifferentialTest {
             }
             System.out.println("compared with ACLs " + run.compared());
             assertThat(run.compared().keySet()).containsAll(compared(versions));
+            // ListTransactions omits the ids that the user may not describe, and returns no error.
+            List<ApiKeys> deniable = TransactionRequests.APIS.stream()
+                    .filter(api -> api != ApiKeys.LIST_TRANSACTIONS)
+                    .toList();
             assertThat(run.denied())
                     .contains(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.JOIN_GROUP)
-                    .containsAll(TransactionRequests.APIS)
+                    .containsAll(deniable)
                     .containsAll(AclGenerator.APIS);
         }
     }
