@@ -19,6 +19,8 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,6 +66,25 @@ class SqlPositionsTest {
                     .all());
             assertThat(firstOffset("billing", partition)).isEqualTo(1);
             assertThat(consume("billing", partition, 1)).isTrue();
+        }
+    }
+
+    @Test
+    void aTransactionCannotCommitAPosition() throws SQLException {
+        TopicPartition partition = filledPartition();
+        assertThat(consume("copier", partition, 2)).isTrue();
+        try (Admin admin = Clients.admin(node);
+                Consumer<byte[], byte[]> consumer = member("copier", partition);
+                Producer<byte[], byte[]> producer = Clients.producer(node, Map.of("transactional.id", "copier"))) {
+            Clients.pollCount(consumer, 2);
+            producer.initTransactions();
+            producer.beginTransaction();
+
+            assertThatThrownBy(() -> producer.sendOffsetsToTransaction(
+                            Map.of(partition, new OffsetAndMetadata(5)), consumer.groupMetadata()))
+                    .hasMessageContaining(ErrorCode.POLICY_VIOLATION.defaultMessage());
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
+            assertThat(Clients.committed(admin, "copier")).containsExactly(Map.entry(partition, 3L));
         }
     }
 

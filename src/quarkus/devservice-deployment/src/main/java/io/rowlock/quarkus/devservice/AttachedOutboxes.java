@@ -18,9 +18,10 @@ final class AttachedOutboxes {
      */
     synchronized void attach(EmbeddedBroker broker, Properties source) {
         String url = Objects.requireNonNull(source.getProperty("url"));
-        if (urls.add(url)) {
+        if (!urls.contains(url)) {
             broker.attachOutbox(
-                    "dev-" + urls.size(), url, source.getProperty("username"), source.getProperty("password"));
+                    "dev-" + (urls.size() + 1), url, source.getProperty("username"), source.getProperty("password"));
+            urls.add(url);
         }
     }
 }
