@@ -1,7 +1,10 @@
 package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.port.FreePorts;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests the example's services, started as a user starts them. They share only the topics. */
+/** Tests the example's services, started as a user starts them. They share only the topics. The shops use the node's database. */
 @ExtendWith(SharedBroker.class)
 class ExampleTest {
 
@@ -42,8 +45,15 @@ class ExampleTest {
         private final int port = FreePorts.take();
         private final RunningCommand process;
 
-        Shop(ServerProcess broker) {
-            process = start("shop", broker, "-Dquarkus.http.port=" + port);
+        Shop(RowlockProcess broker) {
+            PostgresAccess database = broker.postgres();
+            process = start(
+                    "shop",
+                    broker,
+                    "-Dquarkus.http.port=" + port,
+                    "-Dquarkus.datasource.jdbc.url=" + database.url(),
+                    "-Dquarkus.datasource.username=" + database.user(),
+                    "-Dquarkus.datasource.password=" + database.password());
             Wait.until("the shop is open", this::isOpen);
         }
 
@@ -117,7 +127,9 @@ class ExampleTest {
     }
 
     @Test
-    void ordersWaitForAWarehouseAndEveryPageShowsTheirOutcome(ServerProcess broker) throws Exception {
+    void ordersWaitForAWarehouseAndEveryPageShowsTheirOutcome(ServerProcess server) throws Exception {
+        assumeTrue(Target.current() == Target.ROWLOCK);
+        RowlockProcess broker = (RowlockProcess) server;
         try (Shop shop = new Shop(broker)) {
             shop.assertRejectsInvalidForms();
             shop.order("Ada", "bread");
@@ -136,5 +148,8 @@ class ExampleTest {
                 assertThat(warehouse.isAlive()).as(warehouse::toString).isTrue();
             }
         }
+        assertThat(new OutboxDatabase(broker.postgres(), broker.postgres())
+                        .query("SELECT customer || ' ' || state FROM shop.orders ORDER BY customer"))
+                .containsExactly("Ada packed", "Bob refused", "Eve packed");
     }
 }

@@ -1,24 +1,25 @@
 package io.rowlock.example.shop;
 
-import io.rowlock.connector.Record;
-import io.smallrye.mutiny.Uni;
-import io.smallrye.reactive.messaging.MutinyEmitter;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.reactive.messaging.Channel;
+import java.sql.SQLException;
 
-/** Accepts orders. The customer is the record key, so each customer's orders are packed in sequence. */
+/** Accepts orders. */
 @Path("/orders")
 public class Orders {
 
-    @Channel("orders")
-    MutinyEmitter<Record<String, Order>> orders;
+    private final OrderBook book;
 
-    /** Responds when all in-sync replicas have stored the order. */
+    Orders(OrderBook book) {
+        this.book = book;
+    }
+
+    /** Responds when the database has committed the order and its event. */
     @POST
-    public Uni<Order> place(@BeanParam OrderForm form) {
+    public Order place(@BeanParam OrderForm form) throws SQLException {
         Order order = form.toOrder();
-        return orders.send(Record.of(order.customer(), order)).replaceWith(order);
+        book.place(order);
+        return order;
     }
 }
