@@ -45,6 +45,11 @@ public final class ProjectLayout {
         return kafkaLibraries() + "/*";
     }
 
+    /** The directory whose {@code libs} holds those jars, as in Kafka's distribution. */
+    public static Path kafkaHome() {
+        return kafkaLibraries().resolve("..").normalize();
+    }
+
     private static Path kafkaLibraries() {
         return built(root().resolve("src/harness/kafka-peer/target/libs"));
     }

@@ -1,0 +1,119 @@
+package io.rowlock.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.RunningCommand;
+import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs the code blocks of a documentation page, in the environment that {@code docs/recipes/README.md} describes. */
+final class PageRun implements AutoCloseable {
+
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
+    private static final Pattern FILE_NAME = Pattern.compile("(?:#|//) (\\w+\\.\\w+)\n");
+
+    /** The tests have Kafka's jars without its scripts. kcat's default of 5 s for metadata is too short on a busy machine. */
+    private static final String FUNCTIONS = """
+            kafka-topics.sh() {
+                java -XX:TieredStopAtLevel=1 -cp "$KAFKA_HOME/libs/*" org.apache.kafka.tools.TopicCommand "$@"
+            }
+            kcat() { command kcat -m 60 "$@"; }
+            """;
+
+    private final Path directory;
+    private final List<String> environment;
+    private final List<RunningCommand> background = new ArrayList<>();
+
+    PageRun(ServerProcess broker, PostgresAccess database) throws IOException {
+        directory = Files.createDirectories(TestServers.freshHome("page"));
+        URI url = URI.create(database.url().substring("jdbc:".length()));
+        environment = List.of(
+                "PATH=" + Path.of(ServerProcess.java()).getParent() + ":/usr/bin:/bin",
+                "KAFKA_HOME=" + ProjectLayout.kafkaHome(),
+                "BROKERS=" + broker.bootstrap(),
+                "PGHOST=" + url.getHost(),
+                "PGPORT=" + url.getPort(),
+                "PGDATABASE=" + url.getPath().substring(1),
+                "PGUSER=" + database.user(),
+                "PGPASSWORD=" + database.password());
+    }
+
+    /** Runs the blocks in order. A {@code console} block holds queries, which are repeated until they print the page's output. */
+    void run(String markdown) throws IOException {
+        Matcher block = BLOCK.matcher(markdown);
+        while (block.find()) {
+            String code = block.group(2);
+            switch (block.group(1)) {
+                case "sql" ->
+                    CommandResult.of(command("psql -X -v ON_ERROR_STOP=1"), code)
+                            .expectSuccess();
+                case "python", "java" -> save(code);
+                case "sh" -> shell(code.strip());
+                case "console" -> queries(code).forEach(this::awaitOutput);
+                default -> throw new AssertionError("Cannot run the block " + block.group());
+            }
+        }
+    }
+
+    /** Starts a program that runs until it is killed, or until {@link #close}. */
+    RunningCommand start(String program) {
+        RunningCommand running = RunningCommand.start(command("exec " + program));
+        background.add(running);
+        return running;
+    }
+
+    void shell(String script) {
+        if (script.endsWith(" &")) {
+            start(script.substring(0, script.length() - 2));
+        } else {
+            CommandResult.of(command(script), "").expectSuccess();
+        }
+    }
+
+    private void save(String code) throws IOException {
+        Matcher name = FILE_NAME.matcher(code);
+        assertThat(name.lookingAt())
+                .as("the first line names the file: %s", code)
+                .isTrue();
+        Files.writeString(directory.resolve(name.group(1)), code);
+    }
+
+    private static List<String> queries(String console) {
+        return Pattern.compile("(?m)^\\$ ").splitAsStream(console).skip(1).toList();
+    }
+
+    /** @param query a command on the first line, followed by its output */
+    private void awaitOutput(String query) {
+        String[] parts = query.split("\n", 2);
+        Wait.await(parts[0]).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            CommandResult result = CommandResult.of(command(parts[0]), "");
+            assertThat(result.out()).as("%s%n%s", result, background).isEqualTo(parts[1]);
+        });
+    }
+
+    /** Clears the inherited environment, which could name another database. */
+    private List<String> command(String script) {
+        List<String> command = new ArrayList<>(List.of("env", "-i"));
+        command.addAll(environment);
+        command.addAll(List.of("bash", "-ec", "cd \"$0\"\n" + FUNCTIONS + script, directory.toString()));
+        return command;
+    }
+
+    @Override
+    public void close() {
+        background.forEach(RunningCommand::close);
+    }
+}
