@@ -37,6 +37,7 @@
     <module>src/harness/testkit</module>
     <module>src/harness/kafka-peer</module>
     <module>src/harness/sql-app</module>
+    <module>src/harness/ledger-app</module>
     <module>src/harness/systemtest</module>
     <module>src/harness/contract</module>
     <module>src/harness/connector-contract</module>

@@ -24,28 +24,46 @@ import org.apache.kafka.common.TopicPartition;
 
 /** All kinds of fault that are injected into a cluster. The affected node and the duration are random. */
 final class ClusterFaults {
-    private static final String POSTGRES = "PostgreSQL";
+    static final String POSTGRES = "PostgreSQL";
     /** A lease lasts for six seconds: some faults end before, some after. */
     private static final int LONGEST_MS = 9_000;
     /** The time until the others have fenced a killed node, which is a metadata change. */
     private static final Duration UNTIL_DEPOSED = Duration.ofSeconds(3);
 
     private final Cluster cluster;
-    private final SmallDisks disks;
-    private final ClusterWork work;
     private final Random random;
 
-    /** @param work is notified of permitted losses */
-    ClusterFaults(Cluster cluster, SmallDisks disks, ClusterWork work, Random random) {
-        this.work = work;
+    ClusterFaults(Cluster cluster, Random random) {
         this.cluster = cluster;
-        this.disks = disks;
         this.random = random;
     }
 
-    /** One of each kind, in random order. */
-    List<Fault> shuffled() {
-        List<Function<List<Integer>, Fault>> kinds = new ArrayList<>(List.of(
+    /**
+     * One of each kind, in random order.
+     *
+     * @param work is notified of permitted losses
+     */
+    List<Fault> shuffled(SmallDisks disks, ClusterWork work) {
+        List<Function<List<Integer>, Fault>> kinds = new ArrayList<>(processAndNetworkKinds());
+        kinds.add(nodes -> postgresPutBack(nodes, work));
+        if (disks.areThere()) {
+            kinds.add(nodes -> diskFull(nodes, disks));
+        }
+        Collections.shuffle(kinds, random);
+        return create(kinds);
+    }
+
+    /** One of each kind that leaves the stored data alone. */
+    List<Fault> ofProcessesAndNetwork() {
+        return create(processAndNetworkKinds());
+    }
+
+    private List<Fault> create(List<Function<List<Integer>, Fault>> kinds) {
+        return kinds.stream().map(kind -> kind.apply(shuffledNodes())).toList();
+    }
+
+    private List<Function<List<Integer>, Fault>> processAndNetworkKinds() {
+        return List.of(
                 this::killed,
                 this::twoKilled,
                 this::killedAgainAtItsStart,
@@ -58,13 +76,7 @@ final class ClusterFaults {
                 nodes -> postgresStopped(),
                 nodes -> postgresSlow(),
                 nodes -> postgresKilled(),
-                nodes -> postgresPaused(),
-                this::postgresPutBack));
-        if (disks.areThere()) {
-            kinds.add(this::diskFull);
-        }
-        Collections.shuffle(kinds, random);
-        return kinds.stream().map(kind -> kind.apply(shuffledNodes())).toList();
+                nodes -> postgresPaused());
     }
 
     /** The ids of all nodes. */
@@ -87,11 +99,12 @@ final class ClusterFaults {
         return processes().postgres();
     }
 
-    private Duration any() {
+    /** A random duration of a fault. */
+    Duration any() {
         return Duration.ofMillis(random.nextInt(LONGEST_MS));
     }
 
-    private static String name(int node) {
+    static String name(int node) {
         return "node " + node;
     }
 
@@ -194,7 +207,7 @@ final class ClusterFaults {
         return new Fault(name(nodes.get(0)) + " cut off from PostgreSQL", Set.of(), any(), link::cut, link::heal);
     }
 
-    private Fault diskFull(List<Integer> nodes) {
+    private Fault diskFull(List<Integer> nodes, SmallDisks disks) {
         int id = nodes.get(0);
         return new Fault(
                 "disk of " + name(id) + " full",
@@ -242,7 +255,7 @@ final class ClusterFaults {
      * Simulates a failover to a standby that lacks the last transactions, so that its leaders and ISRs are stale. Only
      * offsets committed since then may be lost.
      */
-    private Fault postgresPutBack(List<Integer> nodes) {
+    private Fault postgresPutBack(List<Integer> nodes, ClusterWork work) {
         int killed = nodes.get(0);
         Path copy = TestServers.freshHome("postgres-copy");
         Map<TopicPartition, Long> then = new HashMap<>();

@@ -1,20 +1,13 @@
 package io.rowlock.systemtest;
 
-import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.tier.LongTier;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -42,9 +35,6 @@ class RandomFaultsTest {
             Map.of("min.insync.replicas", "2", "segment.bytes", "4194304", "file.delete.delay.ms", "1000");
     private static final int MEMBERS = 2;
     private static final int AT_ONCE = 3;
-    private static final int BETWEEN_MS = 3_000;
-    /** The exit code of a node that gave up waiting for PostgreSQL at its start. */
-    private static final int WITHOUT_POSTGRES = 4;
 
     @RegisterExtension
     @Order(1)
@@ -55,8 +45,7 @@ class RandomFaultsTest {
     static final Cluster cluster = Cluster.linked("random-faults", disks::settings);
 
     private final Timeline timeline = new Timeline();
-
-    private record Step(Duration at, String what, Runnable action) {}
+    private final FaultRunner runner = new FaultRunner(cluster, timeline);
 
     @Test
     @Timeout(value = 2, unit = TimeUnit.DAYS)
@@ -84,12 +73,12 @@ class RandomFaultsTest {
         try (ClusterWork work = new ClusterWork(
                         cluster, topic, REPLICAS.size(), Clients.uniqueName("of-faults"), MEMBERS, true);
                 Admin admin = Clients.admin(cluster)) {
-            ClusterFaults faults = new ClusterFaults(cluster, disks, work, random);
-            Deque<Fault> left = new ArrayDeque<>(faults.shuffled());
+            ClusterFaults faults = new ClusterFaults(cluster, random);
+            Deque<Fault> left = new ArrayDeque<>(faults.shuffled(disks, work));
             left.removeIf(fault -> !fault.name().contains(ONLY));
             while (!left.isEmpty()) {
                 work.mark();
-                run(steps(together(left, 1 + random.nextInt(AT_ONCE)), random));
+                runner.runNext(left, 1 + random.nextInt(AT_ONCE), random);
                 awaitRecovery(work, admin);
             }
             for (int node : faults.shuffledNodes()) {
@@ -107,60 +96,9 @@ class RandomFaultsTest {
         }
     }
 
-    /** The next faults, as long as their targets do not overlap. */
-    private static List<Fault> together(Deque<Fault> left, int count) {
-        List<Fault> chosen = new ArrayList<>();
-        Set<String> hit = new HashSet<>();
-        while (!left.isEmpty()
-                && chosen.size() < count
-                && left.peek().hits().stream().noneMatch(hit::contains)) {
-            Fault next = left.pop();
-            hit.addAll(next.hits());
-            chosen.add(next);
-        }
-        return chosen;
-    }
-
-    private static List<Step> steps(Collection<Fault> faults, Random random) {
-        List<Step> steps = new ArrayList<>();
-        Duration at = Duration.ZERO;
-        for (Fault fault : faults) {
-            steps.add(new Step(at, fault.name(), fault.begin()));
-            steps.add(new Step(at.plus(fault.lasts()), "over: " + fault.name(), fault.end()));
-            at = at.plusMillis(random.nextInt(BETWEEN_MS));
-        }
-        steps.sort(Comparator.comparing(Step::at));
-        return steps;
-    }
-
-    private void run(List<Step> steps) {
-        long start = System.nanoTime();
-        for (Step step : steps) {
-            LockSupport.parkNanos(step.at().toNanos() - (System.nanoTime() - start));
-            timeline.add(step.what());
-            step.action().run();
-        }
-    }
-
     private void awaitRecovery(ClusterWork work, Admin admin) {
-        for (int id = 1; id <= Cluster.NODES; id++) {
-            awaitServing(id);
-        }
+        runner.awaitNodes();
         timeline.add(work.recovery());
         work.lookAtCommitted(admin);
-    }
-
-    /** Restarts nodes that exited, perhaps only now, because PostgreSQL was down, as an init system does. */
-    private void awaitServing(int id) {
-        RowlockProcess node = cluster.node(id);
-        try {
-            node.awaitServing();
-        } catch (IllegalStateException e) {
-            if (node.isAlive() || node.awaitExit(Duration.ZERO) != WITHOUT_POSTGRES) {
-                throw e;
-            }
-            timeline.add("node " + id + " ended without PostgreSQL, and is started again");
-            node.start();
-        }
     }
 }

@@ -72,6 +72,21 @@ public final class RunningCommand implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** Whether this process has connected from one local port to the other. Thread-safe. */
+    public boolean hasConnection(int fromPort, int toPort) {
+        return process.isAlive() && SocketOwners.has(process.pid(), fromPort, toPort);
+    }
+
+    /** Sends SIGSTOP. */
+    public void pause() {
+        Signals.send("STOP", List.of(process.pid()));
+    }
+
+    /** Sends SIGCONT. */
+    public void resume() {
+        Signals.send("CONT", List.of(process.pid()));
+    }
+
     /** SIGTERM; returns with the result when the process is gone. */
     public CommandResult stop() {
         process.destroy();

@@ -35,6 +35,11 @@ public final class ProjectLayout {
         return built(root().resolve("src/example/" + service + "/target/quarkus-app/quarkus-run.jar"));
     }
 
+    /** The service of the ledger test. */
+    public static Path ledgerAppJar() {
+        return built(root().resolve("src/harness/ledger-app/target/quarkus-app/quarkus-run.jar"));
+    }
+
     /** The application that has exactly-once and outbox channels. */
     public static Path sqlAppJar() {
         return built(root().resolve("src/harness/sql-app/target/quarkus-app/quarkus-run.jar"));

@@ -1,0 +1,70 @@
+package io.rowlock.systemtest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.systemtest.process.Brokers;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** Sends random transfers from its own thread, with an idempotent producer that never gives up. */
+final class TransferSender implements AutoCloseable {
+    static final int ACCOUNTS = 24;
+
+    private static final Duration INTERVAL = Duration.ofMillis(40);
+
+    private final Producer<byte[], byte[]> producer;
+    private final CompletableFuture<List<Transfer>> sent;
+    private volatile int count;
+    private volatile boolean stopping;
+
+    TransferSender(Brokers brokers, String topic, long seed) {
+        producer = Clients.producer(
+                brokers, Map.of("delivery.timeout.ms", Integer.MAX_VALUE, "request.timeout.ms", 5_000));
+        sent = CompletableFuture.supplyAsync(
+                () -> send(topic, new Random(seed)), task -> new Thread(task, "transfers").start());
+    }
+
+    private List<Transfer> send(String topic, Random random) {
+        List<Transfer> transfers = new ArrayList<>();
+        List<Future<?>> results = new ArrayList<>();
+        while (!stopping) {
+            Transfer transfer = new Transfer(
+                    transfers.size(), random.nextInt(ACCOUNTS), random.nextInt(ACCOUNTS), 1 + random.nextInt(1_000));
+            results.add(producer.send(new ProducerRecord<>(
+                    topic,
+                    Integer.toString(transfer.payer()).getBytes(UTF_8),
+                    transfer.toString().getBytes(UTF_8))));
+            transfers.add(transfer);
+            count = transfers.size();
+            LockSupport.parkNanos(INTERVAL.toNanos());
+        }
+        results.forEach(Clients::done);
+        return transfers;
+    }
+
+    /** The number of transfers so far. */
+    int count() {
+        return count;
+    }
+
+    /** Stops, and returns all transfers once they are acknowledged. */
+    List<Transfer> finish() {
+        stopping = true;
+        return Wait.result(sent);
+    }
+
+    @Override
+    public void close() {
+        stopping = true;
+        producer.close(Duration.ZERO);
+    }
+}
