@@ -102,7 +102,8 @@ class RecipesTest {
                     .all());
             try (PageRun run = new PageRun(node, database.application())) {
                 run.run(sections[1]);
-                database.run("GRANT SELECT ON public.account TO " + database.owner().user());
+                database.run(
+                        "GRANT SELECT ON public.account TO " + database.owner().user());
                 RunningCommand script = run.start(program);
                 run.run(sections[2]);
 

@@ -120,7 +120,8 @@ public final class OutboxAppendService implements PeerService<OutboxAppendReques
         if (id != null && result.isDone()) {
             appends.remove(id, result);
         } else if (id != null) {
-            result.thenRun(() -> scheduler.schedule(RESULT_RETENTION, () -> appends.remove(id, result)));
+            CompletionStage<ErrorCode> pending = result;
+            pending.thenRun(() -> scheduler.schedule(RESULT_RETENTION, () -> appends.remove(id, result)));
         }
         Partition partition = partitions
                 .find(attempt.target().topicId(), "", attempt.target().index())
