@@ -150,6 +150,7 @@ class ClientMethodsTest {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed send fails the commit.
     void transactions() {
         try (Producer<byte[], byte[]> producer =
                         Clients.producer(server, Map.of("transactional.id", Clients.uniqueName("methods")));
