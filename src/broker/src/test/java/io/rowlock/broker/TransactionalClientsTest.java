@@ -43,7 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's producer, consumer and admin client use transactions on brokers in this process. */
 @Timeout(120)
-@SuppressWarnings({"NullAway.Init", "FutureReturnValueIgnored"}) // Each test calls start(). A failed send fails the commit.
+@SuppressWarnings({"NullAway.Init", "FutureReturnValueIgnored"
+}) // Each test calls start(). A failed send fails the commit.
 class TransactionalClientsTest {
 
     private final List<AutoCloseable> clients = new ArrayList<>();

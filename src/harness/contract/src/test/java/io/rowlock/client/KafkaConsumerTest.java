@@ -2,6 +2,7 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
 /** Runs the contract against Apache Kafka, and tests features that only Kafka has. */
+@LongTier
 class KafkaConsumerTest extends ConsumerContract {
 
     @Override

@@ -1,8 +1,10 @@
 package io.rowlock.client;
 
+import io.rowlock.testkit.tier.LongTier;
 import java.nio.file.Path;
 
 /** Runs the contract against Apache Kafka. */
+@LongTier
 class KafkaGroupTest extends GroupContract {
 
     @Override

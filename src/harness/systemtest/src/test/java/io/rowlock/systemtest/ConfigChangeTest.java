@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.Arrays;
 import java.util.List;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         client = "kafka-clients",
         version = "4.4.0",
         what = "topic settings, broker settings and log levels changed at run time")
+@LongTier
 class ConfigChangeTest {
 
     private static final String STATIC_SEGMENT_BYTES = "30000000";

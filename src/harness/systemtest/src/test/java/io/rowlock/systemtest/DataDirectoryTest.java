@@ -8,6 +8,7 @@ import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the files that a killed node leaves, with Rowlock's own check and Apache Kafka's dump tool. */
+@LongTier
 class DataDirectoryTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 15_000;

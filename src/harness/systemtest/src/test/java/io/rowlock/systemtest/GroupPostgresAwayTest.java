@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * receiving, the group is unchanged, and everything resumes by itself. Until then, a request to change settings fails
  * in time. {@code -Drowlock.systemtest.postgres-away=PT1M} makes the outage last a minute.
  */
+@LongTier
 class GroupPostgresAwayTest {
     private static final Duration LENGTH =
             Duration.parse(System.getProperty("rowlock.systemtest.postgres-away", "PT12S"));
@@ -78,7 +79,6 @@ class GroupPostgresAwayTest {
     /** PostgreSQL neither responds nor closes its connections, as when the network drops all packets. */
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
-    @LongTier
     void frozen() {
         String topic = Clients.topic(node, "changing-settings", 1, Map.of());
         try (Admin operator = Clients.admin(node)) {

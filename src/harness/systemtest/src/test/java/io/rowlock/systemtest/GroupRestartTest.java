@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a restart of its node, after a stop or a kill, does not affect a working group. No commit is lost, no
  * member rebalances, and no record is read twice.
  */
+@LongTier
 class GroupRestartTest {
     private static final int PARTITIONS = 6;
     private static final int MEMBERS = 3;
@@ -62,7 +63,6 @@ class GroupRestartTest {
     }
 
     @Test
-    @LongTier
     void aStop() {
         theGroupGoesOnAfter(1, server::stop);
     }
@@ -74,7 +74,6 @@ class GroupRestartTest {
 
     /** As when the machine goes down: PostgreSQL finds its own files as a crash left them. */
     @Test
-    @LongTier
     void aKillOfPostgresBesideTheNode() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         theGroupGoesOnAfter(1, () -> {

@@ -8,6 +8,7 @@ import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.File;
 import java.io.IOException;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
  */
 @ExtendWith(SharedBroker.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@LongTier
 class KafkaToolListTest {
     /** The version of the tools that are run. */
     static final String VERSION = "4.4.0";

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests a node behind PgBouncer, on a database whose defaults do not suit Rowlock. */
+@LongTier
 class PgBouncerTest {
     private static final int DATABASE_EXIT_CODE = 4;
 

@@ -7,6 +7,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a single node that loses its embedded PostgreSQL. {@link RebuildClusterTest} covers three nodes. */
+@LongTier
 class RebuildTest {
     private static final int RECORDS = 20;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the tools for partitions and replicas, as an operator runs them. Their output is the same as for Apache Kafka.
  */
 @ExtendWith(SharedBroker.class)
+@LongTier
 class ReplicaToolsTest {
     private final ServerProcess server;
 

@@ -58,6 +58,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests deleting records by age, by size and on request, on a node that checks retention often and is killed in
  * between.
  */
+@LongTier
 class RetentionTest {
 
     private static final int MIB = 1 << 20;
@@ -272,7 +273,6 @@ class RetentionTest {
 
     /** Apache Kafka persists a new log start offset only periodically. */
     @Test
-    @LongTier
     void deletedRecordsStayDeletedAcrossAKill() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         TopicPartition partition = topic("killed", Map.of());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * Tests that a node that cannot start gives the reason in one sentence, exits with an error code, and does not affect
  * the running node.
  */
+@LongTier
 class StartErrorTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final int CONFIGURATION = 2;
