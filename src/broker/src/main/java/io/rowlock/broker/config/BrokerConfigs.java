@@ -13,6 +13,7 @@ import static io.rowlock.broker.config.ValueRule.oneOf;
 import static io.rowlock.broker.config.ValueRule.specialOrBetween;
 
 import io.rowlock.broker.config.Setting.BrokerName;
+import io.rowlock.broker.config.group.GroupConfigs;
 import io.rowlock.ports.DidYouMean;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -141,7 +142,7 @@ public final class BrokerConfigs {
 
     public static final Setting GROUP_MAX_SIZE = Setting.named("group.max.size", INT, "2147483647")
             .validatedBy(atLeast(1))
-            .documented("The maximum number of members in a group.");
+            .documented("The maximum number of members in a classic group.");
 
     // Compaction
 
@@ -292,6 +293,7 @@ public final class BrokerConfigs {
     private static List<Setting> withTopicDefaults() {
         List<Setting> all = new ArrayList<>(OWN);
         all.addAll(AuthorizationConfigs.ALL);
+        all.addAll(GroupConfigs.brokerSettings());
         all.addAll(LeadershipConfigs.ALL);
         all.addAll(ReplicationConfigs.ALL);
         all.addAll(SaslConfigs.ALL);

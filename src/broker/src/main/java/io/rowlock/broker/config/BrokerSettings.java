@@ -2,6 +2,7 @@ package io.rowlock.broker.config;
 
 import io.rowlock.broker.config.Setting.BrokerName;
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.group.GroupDefaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,6 +114,7 @@ public final class BrokerSettings {
     private final ReplicationValues replication;
     private final ThrottleValues throttle;
     private final TopicSettings topicDefaults;
+    private final GroupDefaults groupDefaults;
 
     private BrokerSettings(
             Map<String, String> staticValues, Map<String, String> allNodes, Map<String, String> thisNode) {
@@ -174,6 +176,7 @@ public final class BrokerSettings {
                 Long.parseLong(value(ReplicationConfigs.LEADER_THROTTLED_RATE)),
                 Long.parseLong(value(ReplicationConfigs.FOLLOWER_THROTTLED_RATE)));
         topicDefaults = new TopicSettings(this::topicDefault);
+        groupDefaults = new GroupDefaults(setting -> allCandidates(List.of(setting.name())));
     }
 
     /**
@@ -223,6 +226,7 @@ public final class BrokerSettings {
     }
 
     private void checkConsistency() {
+        groupDefaults.checkConsistency();
         checkWait(ReplicationConfigs.SOCKET_TIMEOUT_MS, replication.socketTimeout());
         checkWait(ReplicationConfigs.LAG_TIME_MAX_MS, replication.lagTimeMax());
         if (cleaner.keyBytesMax() / cleaner.threads() < KEY_BYTES_PER_THREAD_MIN) {
@@ -340,6 +344,10 @@ public final class BrokerSettings {
 
     public GroupValues groups() {
         return groups;
+    }
+
+    public GroupDefaults groupDefaults() {
+        return groupDefaults;
     }
 
     public CleanerValues cleaner() {

@@ -28,8 +28,10 @@ final class InactiveBrokerConfigs {
             "delete.records.purgatory.",
             "fetch.purgatory.",
             "group.consumer.",
-            "group.share.",
-            "group.streams.",
+            "group.coordinator.rebalance.protocols",
+            "group.share.assignor.",
+            "group.share.initialize.",
+            "group.streams.assignor.",
             "metadata.log.max.",
             "metadata.log.segment.",
             "metadata.max.",
@@ -49,9 +51,6 @@ final class InactiveBrokerConfigs {
             "transaction.abort.",
             "transaction.partition.",
             "transaction.state.log.");
-
-    /** Kafka's default lists protocols that Rowlock does not serve, so DescribeConfigs must not report it. */
-    private static final String REBALANCE_PROTOCOLS = "group.coordinator.rebalance.protocols";
 
     private static final String RESOURCE = "kafka-broker-settings.tsv";
     private static final List<Definition> KAFKA = read();
@@ -76,14 +75,10 @@ final class InactiveBrokerConfigs {
 
     private static Setting setting(Definition kafka) {
         String name = kafka.name();
-        String defaultValue = name.equals(REBALANCE_PROTOCOLS) ? "classic" : kafka.defaultValue();
+        String defaultValue = kafka.defaultValue();
         String[] accepted = ANY_VALUE.stream().anyMatch(name::startsWith)
                 ? new String[0]
-                : new String[] {
-                    "",
-                    Objects.requireNonNullElse(defaultValue, ""),
-                    Objects.requireNonNullElse(kafka.defaultValue(), "")
-                };
+                : new String[] {"", Objects.requireNonNullElse(defaultValue, "")};
         return Setting.named(name, kafka.type(), defaultValue)
                 .importance(Importance.LOW)
                 .notEffective(Objects.requireNonNull(UnsupportedConfigs.brokerReason(name), name), accepted)

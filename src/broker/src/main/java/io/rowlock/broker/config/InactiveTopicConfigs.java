@@ -41,10 +41,7 @@ public final class InactiveTopicConfigs {
             Setting.named("max.decompressed.message.bytes", INT, "2147483639")
                     .notEffective("the limit is fixed at 256 MiB", "2147483639")
                     .brokerName("max.decompressed.message.bytes")
-                    .documented("The largest decompressed size of a record batch."),
-            Setting.named("errors.deadletterqueue.group.enable", BOOLEAN, "false")
-                    .notEffective("there are no share groups", "false")
-                    .documented("Whether share groups may use the topic as a dead-letter queue."));
+                    .documented("The largest decompressed size of a record batch."));
 
     /** The settings that this process has warned of. One request can set them on thousands of topics. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
@@ -65,9 +62,16 @@ public final class InactiveTopicConfigs {
      *
      * @param accepted in canonical form
      * @param knownToAllNodes false drops the inactive configs, because release d81aebf stops serving a topic that has one
+     * @throws InvalidSettingException if an effective config would have to be dropped
      */
     public static Map<String, String> toStore(Map<String, String> accepted, boolean knownToAllNodes) {
         Map<String, String> stored = new TreeMap<>(accepted);
+        String deadLetters = TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name();
+        if (!knownToAllNodes && Boolean.parseBoolean(stored.remove(deadLetters))) {
+            throw new InvalidSettingException(
+                    deadLetters,
+                    deadLetters + " needs the feature rowlock.topic.config.version. Upgrade all nodes, then raise it.");
+        }
         for (Setting setting : ALL) {
             String value = knownToAllNodes ? stored.get(setting.name()) : stored.remove(setting.name());
             if (value != null && !value.equals(setting.defaultValue()) && WARNED.add(setting.name())) {

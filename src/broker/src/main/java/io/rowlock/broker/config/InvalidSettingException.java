@@ -7,7 +7,7 @@ public final class InvalidSettingException extends RuntimeException {
 
     private final String settingName;
 
-    InvalidSettingException(String settingName, String message) {
+    public InvalidSettingException(String settingName, String message) {
         super(message);
         this.settingName = settingName;
     }

@@ -75,7 +75,7 @@ public record Setting(
         return words.isEmpty() ? "leave it out" : "leave it out, or write " + String.join(" or ", words);
     }
 
-    static Builder named(String name, SettingType type, @Nullable String defaultValue) {
+    public static Builder named(String name, SettingType type, @Nullable String defaultValue) {
         return new Builder(name, type, defaultValue);
     }
 
@@ -110,7 +110,7 @@ public record Setting(
     }
 
     /** Builds a definition. By default, a setting is effective and accepts any value of its type. */
-    static final class Builder {
+    public static final class Builder {
         private final String name;
         private final SettingType type;
         private final @Nullable String defaultValue;
@@ -127,7 +127,7 @@ public record Setting(
             this.defaultValue = defaultValue;
         }
 
-        Builder validatedBy(ValueRule valueRule) {
+        public Builder validatedBy(ValueRule valueRule) {
             this.rule = valueRule;
             return this;
         }
@@ -140,7 +140,7 @@ public record Setting(
         /**
          * Marks the setting as having no effect. It accepts only the {@code harmless} values, or any if none are given.
          */
-        Builder notEffective(String reason, String... harmless) {
+        public Builder notEffective(String reason, String... harmless) {
             this.effective = false;
             return supportedOnly(reason, harmless);
         }
@@ -162,7 +162,7 @@ public record Setting(
             return this;
         }
 
-        Setting documented(String documentation) {
+        public Setting documented(String documentation) {
             return new Setting(
                     name,
                     type,

@@ -12,7 +12,9 @@ public enum SettingSource {
     STATIC_BROKER_CONFIG(4),
     DEFAULT_CONFIG(5),
     /** The level of a logger. */
-    DYNAMIC_BROKER_LOGGER_CONFIG(6);
+    DYNAMIC_BROKER_LOGGER_CONFIG(6),
+    /** Set on the group. */
+    DYNAMIC_GROUP_CONFIG(8);
 
     private final byte code;
 

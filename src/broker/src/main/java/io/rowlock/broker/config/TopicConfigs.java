@@ -218,6 +218,12 @@ public final class TopicConfigs {
             .documented("The replicas that follower.replication.throttled.rate applies to until they"
                     + " are in the ISR: a list of partition:node, or * for all.");
 
+    // Share groups
+
+    public static final Setting DEAD_LETTER_GROUP_ENABLE = Setting.named(
+                    "errors.deadletterqueue.group.enable", BOOLEAN, "false")
+            .documented("Whether share groups may use the topic as their dead-letter topic.");
+
     private static final List<Setting> STORED = List.of(
             SEGMENT_BYTES,
             SEGMENT_MS,
@@ -246,7 +252,8 @@ public final class TopicConfigs {
             MAX_COMPACTION_LAG_MS,
             MIN_CLEANABLE_DIRTY_RATIO,
             LEADER_REPLICATION_THROTTLED_REPLICAS,
-            FOLLOWER_REPLICATION_THROTTLED_REPLICAS);
+            FOLLOWER_REPLICATION_THROTTLED_REPLICAS,
+            DEAD_LETTER_GROUP_ENABLE);
 
     private static final Map<String, Setting> ALL = byName(
             Stream.concat(STORED.stream(), InactiveTopicConfigs.ALL.stream()).toList());

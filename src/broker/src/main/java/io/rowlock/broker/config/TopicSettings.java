@@ -36,6 +36,7 @@ public final class TopicSettings {
     private final long retentionMs;
     private final long retentionBytes;
     private final long fileDeleteDelayMs;
+    private final boolean acceptsDeadLetters;
 
     /** From canonical values. */
     TopicSettings(Function<Setting, String> values) {
@@ -64,6 +65,7 @@ public final class TopicSettings {
         retentionBytes = Long.parseLong(values.apply(TopicConfigs.RETENTION_BYTES));
         fileDeleteDelayMs = Math.min(
                 BrokerSettings.DURATION_MS_MAX, Long.parseLong(values.apply(TopicConfigs.FILE_DELETE_DELAY_MS)));
+        acceptsDeadLetters = Boolean.parseBoolean(values.apply(TopicConfigs.DEAD_LETTER_GROUP_ENABLE));
     }
 
     /**
@@ -234,6 +236,11 @@ public final class TopicSettings {
     /** Milliseconds, which fit a duration in nanoseconds, for which files that left a log stay on disk. */
     public long fileDeleteDelayMs() {
         return fileDeleteDelayMs;
+    }
+
+    /** Whether share groups may use the topic as their dead-letter topic. */
+    public boolean acceptsDeadLetters() {
+        return acceptsDeadLetters;
     }
 
     private static TimestampType timestampType(String configValue) {

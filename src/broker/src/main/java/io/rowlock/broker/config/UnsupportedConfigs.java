@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 final class UnsupportedConfigs {
 
     private static final String NO_TIERS = "there is no tiered storage";
-    private static final String NO_GROUPS = "this version supports only classic groups";
     private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
     private static final String NO_CONTROLLER =
             "there is no controller quorum and no ZooKeeper; metadata is stored in PostgreSQL";
@@ -78,12 +77,15 @@ final class UnsupportedConfigs {
                 "add.partitions.to.txn.");
         each(
                 reasons,
-                NO_GROUPS,
-                "group.consumer.",
-                "group.share.",
-                "group.streams.",
-                "share.",
-                "errors.deadletterqueue.");
+                "assignors run on the coordinator's thread",
+                "group.consumer.assignor.",
+                "group.share.assignor.",
+                "group.streams.assignor.");
+        each(reasons, "regular expressions are matched again when topics change", "group.consumer.regex.");
+        each(reasons, "share state is stored in PostgreSQL", "share.coordinator.", "group.share.initialize.");
+        each(reasons, "delayed requests need no purging", "share.fetch.purgatory.");
+        each(reasons, NO_CLASSES, "group.share.dlq.", "group.share.persister.", "group.streams.topology.");
+        each(reasons, "feature levels turn the group protocols on", "group.coordinator.rebalance.protocols");
         each(reasons, OFFSETS_IN_SQL, "group.coordinator.", "offsets.topic.", "offsets.load.", "offsets.commit.");
         each(reasons, NO_TIERS, "remote.", "rlmm.", "rsm.", "follower.fetch.last.tiered.offset.enable");
         each(

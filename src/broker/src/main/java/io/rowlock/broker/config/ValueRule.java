@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A constraint on the values of a setting. */
 @FunctionalInterface
-interface ValueRule {
+public interface ValueRule {
 
     /** Accepts every value. */
     ValueRule ANY = value -> null;

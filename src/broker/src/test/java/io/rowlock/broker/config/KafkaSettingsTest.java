@@ -54,8 +54,7 @@ class KafkaSettingsTest {
                     .hasMessageContaining("write rowlock.");
             return;
         }
-        assertThat(String.valueOf(setting.defaultValue()))
-                .isEqualTo(name.equals("group.coordinator.rebalance.protocols") ? "classic" : kafkaDefault);
+        assertThat(String.valueOf(setting.defaultValue())).isEqualTo(kafkaDefault);
         if (setting.defaultValue() != null) {
             assertThat(BrokerConfigs.accept(name, kafkaDefault)).isEqualTo(kafkaDefault);
         }
@@ -98,7 +97,6 @@ class KafkaSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             remote.storage.enable               | true
-            errors.deadletterqueue.group.enable | true
             local.retention.ms                  | -3
             remote.copy.lag.bytes               | -2
             cleanup.policy                      | ,
@@ -144,7 +142,7 @@ class KafkaSettingsTest {
         "authorizer.class.name,org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "ssl.client.auth,required",
         "max.connections.per.ip,10",
-        "group.coordinator.rebalance.protocols,consumer"
+        "group.share.persister.class.name,com.example.Persister"
     })
     void aBrokerValueThatAsksForAMissingFeatureIsRejected(String name, String value) {
         assertThatThrownBy(() -> BrokerConfigs.accept(name, value))

@@ -4,6 +4,7 @@ import io.rowlock.broker.api.configs.ResourceTypes;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.group.GroupConfigs;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import io.rowlock.protocol.message.AlterConfigsResponse;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
@@ -57,6 +58,7 @@ public final class ConfigChanges {
     private static String resource(byte type, String name) {
         return switch (type) {
             case ResourceTypes.TOPIC -> "topic " + name;
+            case ResourceTypes.GROUP -> "group " + name;
             case ResourceTypes.BROKER -> name.isEmpty() ? "all nodes" : "node " + name;
             case ResourceTypes.BROKER_LOGGER -> "the loggers of node " + name;
             default -> "resource " + name + " of type " + type;
@@ -68,7 +70,11 @@ public final class ConfigChanges {
         if (value == null) {
             return name;
         }
-        Setting setting = type == ResourceTypes.TOPIC ? TopicConfigs.find(name) : BrokerConfigs.find(name);
+        Setting setting = switch (type) {
+            case ResourceTypes.TOPIC -> TopicConfigs.find(name);
+            case ResourceTypes.GROUP -> GroupConfigs.find(name);
+            default -> BrokerConfigs.find(name);
+        };
         boolean visible = type == ResourceTypes.BROKER_LOGGER || (setting != null && !setting.sensitive());
         return name + "=" + (visible ? value : "[hidden]");
     }

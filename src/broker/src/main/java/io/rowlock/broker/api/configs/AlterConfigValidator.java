@@ -46,13 +46,11 @@ final class AlterConfigValidator {
             return Outcome.invalidRequest("Null value not supported for : " + nulls);
         }
         return switch (alteration.type()) {
-            case ResourceTypes.TOPIC, ResourceTypes.BROKER -> unknownOperation(alteration);
+            case ResourceTypes.TOPIC, ResourceTypes.BROKER, ResourceTypes.GROUP -> unknownOperation(alteration);
             // Kafka's AlterConfigs does not support the BROKER_LOGGER resource.
             case ResourceTypes.BROKER_LOGGER -> alteration.replacesAll() ? unknownType(alteration) : null;
             case ResourceTypes.CLIENT_METRICS ->
                 Outcome.invalidRequest("Client metrics subscriptions are not supported");
-            case ResourceTypes.GROUP ->
-                Outcome.invalidRequest("Group configs are not supported: this version has only classic groups");
             default -> unknownType(alteration);
         };
     }

@@ -86,28 +86,51 @@ public final class ConfigAlterer {
         List<@Nullable Outcome> checked = AlterConfigValidator.validate(alterations);
         List<Outcome> outcomes = new ArrayList<>(alterations.size());
         List<StoredChange> stored = new ArrayList<>();
+        List<Integer> groups = new ArrayList<>();
         for (int i = 0; i < alterations.size(); i++) {
             Outcome rejection = checked.get(i);
-            outcomes.add(rejection != null ? rejection : begin(i, alterations.get(i), validateOnly, stored));
-        }
-        if (stored.isEmpty()) {
-            return CompletableFuture.completedFuture(outcomes);
+            outcomes.add(rejection != null ? rejection : begin(i, alterations.get(i), validateOnly, stored, groups));
         }
         if (validateOnly) {
             stored.forEach(one -> outcomes.set(one.index(), validated(one.change())));
-            return CompletableFuture.completedFuture(outcomes);
+            stored.clear();
         }
-        return Deadline.limit(change(stored), scheduler, TIMEOUT, () -> same(stored, timedOut()))
-                .thenApply(results -> {
-                    for (int i = 0; i < stored.size(); i++) {
-                        outcomes.set(stored.get(i).index(), results.get(i));
-                    }
-                    return outcomes;
-                });
+        List<Integer> others = stored.stream().map(StoredChange::index).toList();
+        List<ConfigAlteration> ofGroups = groups.stream().map(alterations::get).toList();
+        return await(others.size(), () -> change(stored), scheduler)
+                .thenCombine(
+                        await(groups.size(), () -> changeGroups(ofGroups, validateOnly), scheduler),
+                        (ofOthers, groupOutcomes) -> {
+                            for (int i = 0; i < others.size(); i++) {
+                                outcomes.set(others.get(i), ofOthers.get(i));
+                            }
+                            for (int i = 0; i < groups.size(); i++) {
+                                outcomes.set(groups.get(i), groupOutcomes.get(i));
+                            }
+                            return outcomes;
+                        });
+    }
+
+    /** Runs a transaction with {@code count} outcomes, and turns its failure or timeout into that many. */
+    private static CompletionStage<List<Outcome>> await(
+            int count, Supplier<CompletionStage<List<Outcome>>> transaction, Scheduler scheduler) {
+        if (count == 0) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return Deadline.limit(
+                transaction.get().exceptionally(failure -> Collections.nCopies(count, failed(failure))),
+                scheduler,
+                TIMEOUT,
+                () -> Collections.nCopies(count, timedOut()));
     }
 
     /** Applies a log level change immediately. Queues a stored change, whose outcome the caller replaces later. */
-    private Outcome begin(int index, ConfigAlteration alteration, boolean validateOnly, List<StoredChange> stored) {
+    private Outcome begin(
+            int index,
+            ConfigAlteration alteration,
+            boolean validateOnly,
+            List<StoredChange> stored,
+            List<Integer> groups) {
         switch (alteration.type()) {
             case ResourceTypes.TOPIC -> {
                 String problem = TopicNames.problem(alteration.name());
@@ -130,6 +153,13 @@ public final class ConfigAlterer {
                 ConfigResource resource =
                         alteration.name().isEmpty() ? new ConfigResource.AllNodes() : new ConfigResource.Node(self);
                 stored.add(new StoredChange(index, new ConfigChange(resource, edits.ofBroker(resource, alteration))));
+            }
+            case ResourceTypes.GROUP -> {
+                Outcome rejection = GroupConfigEdits.checkName(alteration.name());
+                if (rejection != null) {
+                    return rejection;
+                }
+                groups.add(index);
             }
             case ResourceTypes.BROKER_LOGGER -> {
                 return logLevels.alter(alteration, validateOnly);
@@ -180,8 +210,12 @@ public final class ConfigAlterer {
 
     private CompletionStage<List<Outcome>> change(List<StoredChange> stored) {
         return store.alterConfigs(stored.stream().map(StoredChange::change).toList())
-                .thenCompose(results -> settled(stored, results))
-                .exceptionally(failure -> same(stored, failed(failure)));
+                .thenCompose(results -> settled(stored, results));
+    }
+
+    private CompletionStage<List<Outcome>> changeGroups(List<ConfigAlteration> alterations, boolean validateOnly) {
+        return store.updateEntries(entries -> GroupConfigEdits.apply(entries, edits, alterations, validateOnly))
+                .thenCompose(done -> awaitServed.apply(done.version()).thenApply(served -> done.result()));
     }
 
     private CompletionStage<List<Outcome>> settled(List<StoredChange> stored, List<AlterConfigsResult> results) {
@@ -202,10 +236,6 @@ public final class ConfigAlterer {
         return version == 0
                 ? CompletableFuture.completedFuture(outcomes)
                 : awaitServed.apply(version).thenApply(served -> outcomes);
-    }
-
-    private static List<Outcome> same(List<StoredChange> stored, Outcome outcome) {
-        return Collections.nCopies(stored.size(), outcome);
     }
 
     private static Outcome timedOut() {

@@ -16,6 +16,7 @@ import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingType;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.config.group.GroupConfigs;
 import io.rowlock.protocol.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Applies alter-config operations to the current settings, with Kafka's errors and messages. */
@@ -43,17 +45,9 @@ final class ConfigEdits {
     ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
         return (current, overrides) -> {
             Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
-            for (ConfigOp op : alteration.ops()) {
-                Setting setting = TopicConfigs.find(op.name());
-                if (isListOp(op) && !isList(setting)) {
-                    return new Reject(
-                            ErrorCode.INVALID_CONFIG,
-                            "Can't " + op.operationName() + " to key " + op.name() + " because its type is not LIST.");
-                }
-                apply(op, setting, next);
-                if (isTooLong(next.get(op.name()))) {
-                    return tooLong(op);
-                }
+            Reject rejection = applyAll(alteration, TopicConfigs::find, next);
+            if (rejection != null) {
+                return rejection;
             }
             try {
                 next.replaceAll(TopicConfigs::accept);
@@ -63,6 +57,36 @@ final class ConfigEdits {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }
         };
+    }
+
+    /** Validates the group's whole configuration. Its bounds are static broker settings. */
+    Decision ofGroup(ConfigAlteration alteration, Map<String, String> current) {
+        Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
+        Reject rejection = applyAll(alteration, GroupConfigs::find, next);
+        try {
+            return rejection != null
+                    ? rejection
+                    : new Replace(staticSettings.groupDefaults().accept(next));
+        } catch (InvalidSettingException e) {
+            return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static @Nullable Reject applyAll(
+            ConfigAlteration alteration, Function<String, @Nullable Setting> definitions, Map<String, String> next) {
+        for (ConfigOp op : alteration.ops()) {
+            Setting setting = definitions.apply(op.name());
+            if (isListOp(op) && !isList(setting)) {
+                return new Reject(
+                        ErrorCode.INVALID_CONFIG,
+                        "Can't " + op.operationName() + " to key " + op.name() + " because its type is not LIST.");
+            }
+            apply(op, setting, next);
+            if (isTooLong(next.get(op.name()))) {
+                return tooLong(op);
+            }
+        }
+        return null;
     }
 
     /** Validates only the changed settings. Other stored ones may come from another Rowlock version. */

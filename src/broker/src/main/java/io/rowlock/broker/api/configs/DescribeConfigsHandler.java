@@ -3,6 +3,7 @@ package io.rowlock.broker.api.configs;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.topics.TopicNames;
+import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerConfigs;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -27,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** DescribeConfigs, versions 1 to 4: the settings of topics and of this node, and the levels of its loggers. */
+/** DescribeConfigs, versions 1 to 4: the settings of topics, groups and this node, and the levels of its loggers. */
 public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest, DescribeConfigsResponse> {
 
     /**
@@ -81,9 +83,12 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             case ResourceTypes.TOPIC -> topic(resource, request);
             case ResourceTypes.BROKER -> broker(resource, request);
             case ResourceTypes.BROKER_LOGGER -> loggers(resource);
-            // These types have no settings here. Kafka responds in the same way for a resource with none set.
-            case ResourceTypes.CLIENT_METRICS -> emptyResult(resource, "Client metrics subscription name");
-            case ResourceTypes.GROUP -> emptyResult(resource, "Group name");
+            // Kafka responds in the same way for a subscription that does not exist.
+            case ResourceTypes.CLIENT_METRICS ->
+                resource.resourceName().isEmpty()
+                        ? errorResult(ErrorCode.INVALID_REQUEST, "Client metrics subscription name must not be empty")
+                        : new DescribeConfigsResult();
+            case ResourceTypes.GROUP -> group(resource, request);
             default -> errorResult(ErrorCode.INVALID_REQUEST, "Unsupported resource type: " + resource.resourceType());
         };
     }
@@ -150,10 +155,12 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         return new DescribeConfigsResult().setConfigs(configs);
     }
 
-    private static DescribeConfigsResult emptyResult(DescribeConfigsResource resource, String what) {
-        return resource.resourceName().isEmpty()
-                ? errorResult(ErrorCode.INVALID_REQUEST, what + " must not be empty")
-                : new DescribeConfigsResult();
+    private DescribeConfigsResult group(DescribeConfigsResource resource, DescribeConfigsRequest request) {
+        if (resource.resourceName().isEmpty()) {
+            return errorResult(ErrorCode.INVALID_REQUEST, "Group name must not be empty");
+        }
+        Map<String, String> own = GroupOverrides.of(image.get()).valuesOf(resource.resourceName());
+        return described(settings.get().groupDefaults().describe(own), value -> false, resource, request);
     }
 
     private static boolean isRequested(String name, DescribeConfigsResource resource) {

@@ -2,6 +2,7 @@ package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -60,7 +61,7 @@ public final class ListConfigResourcesHandler
         reply.accept(new ListConfigResourcesResponse().setConfigResources(resources));
     }
 
-    /** Kafka lists only groups and subscriptions that have settings. Here, none has any. */
+    /** Kafka lists only groups and subscriptions that have settings. */
     private static Stream<String> names(byte type, MetadataImage now, String listener) {
         return switch (type) {
             case ResourceTypes.TOPIC ->
@@ -71,6 +72,8 @@ public final class ListConfigResourcesHandler
                         .map(NodeInfo::id)
                         .sorted()
                         .map(id -> Integer.toString(id));
+            case ResourceTypes.GROUP ->
+                GroupOverrides.of(now).groupIds().stream().sorted();
             default -> Stream.of();
         };
     }

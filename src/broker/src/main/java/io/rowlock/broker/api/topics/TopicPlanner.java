@@ -180,13 +180,17 @@ final class TopicPlanner {
                 : create(requested.name(), Placement.manual(requested.assignments()), configs);
     }
 
-    private Create create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
+    private TopicDecision create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
         boolean storesInactive = FeatureLevels.finalizedIn(image).isEnabled(Feature.TOPIC_CONFIGS);
-        return new Create(new NewTopic(
-                random.uuid(),
-                name,
-                TopicNames.isInternal(name),
-                replicas,
-                InactiveTopicConfigs.toStore(configs, storesInactive)));
+        try {
+            return new Create(new NewTopic(
+                    random.uuid(),
+                    name,
+                    TopicNames.isInternal(name),
+                    replicas,
+                    InactiveTopicConfigs.toStore(configs, storesInactive)));
+        } catch (InvalidSettingException e) {
+            return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
+        }
     }
 }

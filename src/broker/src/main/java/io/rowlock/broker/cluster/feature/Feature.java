@@ -13,7 +13,13 @@ public enum Feature {
     OUTBOX("rowlock.outbox.version", 1),
 
     /** Kafka's feature. Level 1 allows transactions, and level 2 makes clients use version 2 of their protocol (KIP-890). */
-    TRANSACTIONS("transaction.version", 2);
+    TRANSACTIONS("transaction.version", 2),
+    /** Kafka's feature. Level 1 allows consumer groups (KIP-848). */
+    CONSUMER_GROUPS("group.version", 1),
+    /** Kafka's feature. Level 1 allows share groups (KIP-932), and level 2 their dead-letter topics (KIP-1191). */
+    SHARE_GROUPS("share.version", 2),
+    /** Kafka's feature. Level 1 allows streams groups (KIP-1071). */
+    STREAMS_GROUPS("streams.version", 1);
 
     private final String featureName;
     private final int maxLevel;

@@ -193,7 +193,8 @@ class AlterConfigsTest {
                         text -> assertThat(text)
                                 .isEqualTo("INVALID_REQUEST: Node id must be an integer, but it is: one"),
                         text -> assertThat(text).startsWith("INVALID_REQUEST: Client metrics"),
-                        text -> assertThat(text).startsWith("INVALID_REQUEST: Group configs are not supported"),
+                        text -> assertThat(text)
+                                .startsWith("INVALID_CONFIG: consumer.session.timeout.ms must be in the range"),
                         text -> assertThat(text).isEqualTo("INVALID_REQUEST: Unknown resource type 3"),
                         text -> assertThat(text).isEqualTo("NONE"));
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "1"));

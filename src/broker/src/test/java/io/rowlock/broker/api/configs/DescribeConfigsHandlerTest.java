@@ -150,7 +150,7 @@ class DescribeConfigsHandlerTest {
         assertThat(config(result, "num.recovery.threads.per.data.dir").documentation())
                 .contains("Has no effect");
         assertThat(config(result, "group.coordinator.rebalance.protocols").value())
-                .isEqualTo("classic");
+                .isEqualTo("classic,consumer,streams");
         assertThat(config(result, "ssl.key.password").isSensitive()).isTrue();
     }
 
@@ -262,9 +262,9 @@ class DescribeConfigsHandlerTest {
                 .hasSize(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {16, 32})
-    void groupsAndClientMetricsHaveNothingSet(int type) {
+    @Test
+    void clientMetricsHaveNothingSet() {
+        int type = 16;
         DescribeConfigsResult result = describe(resource(type, "x"));
         assertThat(result.errorCode()).isZero();
         assertThat(result.configs()).isEmpty();
