@@ -42,7 +42,7 @@ final class OffsetsFile {
         });
     }
 
-    private static <T> List<T> list(DataInputStream in, SnapshotFile.Reader<T> element) throws IOException {
+    static <T> List<T> list(DataInputStream in, SnapshotFile.Reader<T> element) throws IOException {
         List<T> elements = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             elements.add(element.read(in));

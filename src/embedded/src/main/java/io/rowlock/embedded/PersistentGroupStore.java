@@ -9,6 +9,7 @@ import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.RestoredTransaction;
+import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -31,9 +32,11 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
 
     private final InMemoryGroupStore memory;
     private final OffsetsFile file;
+    private final ShareStateStore shares;
 
-    /** Loads the file into {@code memory}. */
-    PersistentGroupStore(InMemoryGroupStore memory, OffsetsFile file) throws IOException {
+    /** Loads the files into {@code memory}. */
+    PersistentGroupStore(InMemoryGroupStore memory, OffsetsFile file, ShareStateFile shareFile) throws IOException {
+        this.shares = new PersistentShareStateStore(memory, shareFile);
         this.memory = memory;
         this.file = file;
         memory.restore(file.read());
@@ -57,6 +60,11 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
     /** Persists new slot epochs only if markers can depend on them. */
     private <T> CompletionStage<T> persistingEpochs(Supplier<CompletionStage<T>> change) {
         return memory.contents().transactions().isEmpty() ? change.get() : persisting(change);
+    }
+
+    @Override
+    public ShareStateStore shares() {
+        return shares;
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * Storage that survives a restart. Two small files hold what a node stores in PostgreSQL, and each is written before
+ * Storage that survives a restart. Three small files hold what a node stores in PostgreSQL, and each is written before
  * the change is visible. Like records, they are not synced, because event loops write them.
  */
 final class PersistentStorage implements Storage {
@@ -31,6 +31,7 @@ final class PersistentStorage implements Storage {
     private final Disk disk;
     private final ClusterFile clusterFile;
     private final OffsetsFile offsetsFile;
+    private final ShareStateFile shareStateFile;
 
     PersistentStorage(Path root, Clock clock, RandomSource random) {
         this.root = root;
@@ -40,6 +41,7 @@ final class PersistentStorage implements Storage {
         Disk unsynced = new UnsyncedDisk(disk);
         this.clusterFile = new ClusterFile(unsynced, root);
         this.offsetsFile = new OffsetsFile(unsynced, root);
+        this.shareStateFile = new ShareStateFile(unsynced, root);
     }
 
     @Override
@@ -78,6 +80,6 @@ final class PersistentStorage implements Storage {
 
     @Override
     public GroupStore groups(InMemoryMetadataStore cluster) throws IOException {
-        return new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile);
+        return new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile, shareStateFile);
     }
 }

@@ -7,9 +7,11 @@ import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.InterceptedShareStateStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.RestoredTransaction;
+import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -258,6 +260,16 @@ final class FaultyGroupStore implements GroupStore {
     /** Makes each later poll for abort requests find this transaction. */
     void requestAbort(TransactionSnapshot transaction) {
         abortRequests.add(transaction);
+    }
+
+    @Override
+    public ShareStateStore shares() {
+        return new InterceptedShareStateStore(store.shares(), new InterceptedShareStateStore.Interceptor() {
+            @Override
+            public <T> CompletionStage<T> call(String name, Supplier<CompletionStage<T>> call) {
+                return through(control, name, call);
+            }
+        });
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.InterceptedShareStateStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.RestoredTransaction;
+import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionSnapshot;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** One process's connection to the group store. */
 record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores restores) implements GroupStore {
@@ -76,6 +79,16 @@ record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores re
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return line.call(() -> store.expireOffsets(held, retention));
+    }
+
+    @Override
+    public ShareStateStore shares() {
+        return new InterceptedShareStateStore(store.shares(), new InterceptedShareStateStore.Interceptor() {
+            @Override
+            public <T> CompletionStage<T> call(String name, Supplier<CompletionStage<T>> call) {
+                return line.call(call);
+            }
+        });
     }
 
     @Override

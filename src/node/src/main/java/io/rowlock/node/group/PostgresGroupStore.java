@@ -10,6 +10,7 @@ import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionStore;
@@ -17,6 +18,7 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metadata.StoreThreads;
 import io.rowlock.node.metadata.Transaction;
 import io.rowlock.node.metrics.SqlPool;
+import io.rowlock.node.share.PostgresShareStateStore;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -70,6 +72,11 @@ public class PostgresGroupStore implements GroupStore {
     void close() {
         writer.close();
         others.close();
+    }
+
+    @Override
+    public ShareStateStore shares() {
+        return new PostgresShareStateStore(source, writer, others);
     }
 
     @Override

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Set;
 
 /** The SQL for slot ownership, including the lock and epoch check that fence writes. */
-final class SlotRows {
+public final class SlotRows {
 
     /**
      * The prefix of each write. It selects the slots that are still held and locks them for the statement. The write
      * must join with {@code owned}. {@link #bind} sets the first 2 parameters.
      */
-    static final String OWNED = """
+    public static final String OWNED = """
             WITH owned AS MATERIALIZED (
                 SELECT s.slot
                 FROM rowlock.coordinator_slot AS s
@@ -174,7 +174,7 @@ final class SlotRows {
     }
 
     /** Like {@link #bind}, and sets the next parameters to {@code more}. */
-    static void bindAll(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
+    public static void bindAll(PreparedStatement write, Map<Integer, Long> held, Object... more) throws SQLException {
         bind(write, held);
         for (int i = 0; i < more.length; i++) {
             write.setObject(3 + i, more[i]);
@@ -195,7 +195,7 @@ final class SlotRows {
     }
 
     /** Runs a statement that returns the slots still held, and returns the other slots of {@code held}. */
-    static Set<Integer> executeAndGetLost(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
+    public static Set<Integer> executeAndGetLost(PreparedStatement write, Map<Integer, Long> held) throws SQLException {
         Set<Integer> lost = new HashSet<>(held.keySet());
         lost.removeAll(slots(write));
         return lost;

@@ -27,6 +27,7 @@ public final class TestDatabase {
                         + " rowlock.recovering_partition, rowlock.replica_report, rowlock.searched_node, rowlock.displaced_replica,"
                         + " rowlock.consumer_position, rowlock.position_reset, rowlock.unclean_election,"
                         + " rowlock.producer_transaction, rowlock.pending_offset, rowlock.abort_request, rowlock.entry,"
+                        + " rowlock.share_partition,"
                         + " rowlock.transaction_writer, rowlock.restored_producer, rowlock.restored_transaction",
                 "UPDATE rowlock.coordinator_slot SET node_id = NULL, broker_epoch = NULL",
                 "UPDATE rowlock.producer_id SET next_id = 0",

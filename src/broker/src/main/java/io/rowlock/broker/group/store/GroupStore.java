@@ -34,6 +34,9 @@ public interface GroupStore {
     /** The transactional ids, which share the slots and the committed offsets with the groups. */
     TransactionStore transactions();
 
+    /** The state of share-partitions. */
+    ShareStateStore shares();
+
     /**
      * Returns the holder of each slot, indexed by slot. It must be cheap, because nodes poll it several times a second.
      */

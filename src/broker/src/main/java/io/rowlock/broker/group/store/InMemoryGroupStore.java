@@ -52,6 +52,7 @@ public final class InMemoryGroupStore implements GroupStore {
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
     private final InMemoryTransactionStore transactions;
+    private final InMemoryShareStateStore shares = new InMemoryShareStateStore(this);
     private long lastEpoch;
     /** The floor at the previous call. A higher one shows a new timeline. */
     private long producerIdFloor;
@@ -85,6 +86,7 @@ public final class InMemoryGroupStore implements GroupStore {
         offsets.clear();
         other.offsets.forEach((id, ofGroup) -> offsets.put(id, new HashMap<>(ofGroup)));
         transactions.copyFrom(other.transactions);
+        shares.copyFrom(other.shares);
         lastEpoch = other.lastEpoch;
         producerIdFloor = other.producerIdFloor;
     }
@@ -116,6 +118,11 @@ public final class InMemoryGroupStore implements GroupStore {
         contents.offsets().forEach(this::storeOffset);
         transactions.restore(contents.transactions(), contents.pending());
         lastEpoch = contents.lastEpoch();
+    }
+
+    @Override
+    public InMemoryShareStateStore shares() {
+        return shares;
     }
 
     @Override
