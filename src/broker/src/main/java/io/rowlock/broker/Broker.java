@@ -40,6 +40,7 @@ import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
@@ -89,6 +90,7 @@ public final class Broker {
      * @param settings Kafka's static broker settings
      * @param eventLoops the number of event loops that share a listener's connections
      * @param users created, if missing, before the client listeners open
+     * @param journal the limits of the journal, which makes small appends durable together
      */
     public record Config(
             int nodeId,
@@ -96,11 +98,17 @@ public final class Broker {
             long diskReserveBytes,
             BrokerSettings settings,
             int eventLoops,
-            List<InitialUser> users) {
+            List<InitialUser> users,
+            JournalConfig journal) {
 
+        /** Creates a config without a journal. */
         public Config(
                 int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops) {
-            this(nodeId, durability, diskReserveBytes, settings, eventLoops, List.of());
+            this(nodeId, durability, diskReserveBytes, settings, eventLoops, List.of(), JournalConfig.OFF);
+        }
+
+        public Config withJournal(JournalConfig other) {
+            return new Config(nodeId, durability, diskReserveBytes, settings, eventLoops, users, other);
         }
 
         /** The size of the pool that opens, closes and deletes logs. */
@@ -262,6 +270,7 @@ public final class Broker {
         // Settings come first, because they provide the topic defaults.
         metadata.addListener(liveSettings::apply);
         metadata.addListener(RestoreLock::log);
+        metadata.addListener(partitionServices.journal()::apply);
         metadata.addListener(partitionServices.partitions()::apply);
         metadata.addListener(partitionServices.recoveryReporter()::apply);
         partitionServices.start();

@@ -11,6 +11,8 @@ import java.util.concurrent.Executor;
  * @param owners the owner threads of partitions, at least 1
  * @param shortTimers schedules delays of a few milliseconds, preferably on the calling thread
  * @param syncs runs blocking file syncs
+ * @param journal commits the journal; dedicated, so that no file sync delays a commit
+ * @param journalUpkeep creates the journal's files and runs its checkpoints
  * @param disk opens, closes, recovers and removes logs
  * @param readers reads data that is no longer in the page cache
  * @param validators decompresses, validates and recompresses produced batches; sized for CPU-bound work
@@ -23,6 +25,8 @@ public record BrokerThreads(
         List<OwnerExecutor> owners,
         Scheduler shortTimers,
         Executor syncs,
+        Executor journal,
+        Executor journalUpkeep,
         Executor disk,
         Executor readers,
         Executor validators,
@@ -37,6 +41,17 @@ public record BrokerThreads(
 
     BrokerThreads withReaders(Executor others) {
         return new BrokerThreads(
-                owners, shortTimers, syncs, disk, others, validators, diskMonitor, cleaners, logins, jwksFetches);
+                owners,
+                shortTimers,
+                syncs,
+                journal,
+                journalUpkeep,
+                disk,
+                others,
+                validators,
+                diskMonitor,
+                cleaners,
+                logins,
+                jwksFetches);
     }
 }

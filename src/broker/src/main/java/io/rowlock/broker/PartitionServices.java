@@ -43,6 +43,7 @@ final class PartitionServices {
     private final BrokerSettings settings;
     private final LogDirectory directory;
     private final DiskReserve diskReserve;
+    private final JournalService journal;
     private final ReplicaManager partitions;
     private final Checkpointer checkpointer;
     private final ProducerExpiryTask producerExpiry;
@@ -76,8 +77,10 @@ final class PartitionServices {
                 config.diskThreads(),
                 new ProducerStateConfig(() -> liveSettings.get().producerIdExpirationMs(), PRODUCERS_PER_PARTITION_MAX),
                 openingProgress);
+        ReplicaMetrics metrics = new ReplicaMetrics();
+        this.journal = new JournalService(config, clock, threads, directory, metrics);
         List<PartitionOwner> owners = threads.owners().stream()
-                .map(owner -> new PartitionOwner(owner, clock, scheduler, threads.shortTimers()))
+                .map(owner -> new PartitionOwner(owner, clock, scheduler, threads.shortTimers(), journal.committer()))
                 .toList();
         this.diskReserve = new DiskReserve(
                 directory.disk(), directory.root(), config.diskReserveBytes(), clock, scheduler, threads.diskMonitor());
@@ -94,7 +97,7 @@ final class PartitionServices {
                 new ReplicaConditionReporter(
                         config.nodeId(), lease.brokerEpoch(), stores.leadership(), clock, scheduler),
                 logStarts,
-                new ReplicaMetrics(),
+                metrics,
                 new UnsyncedAckGate(directory, config.durability(), threads.disk()));
         this.partitions = new ReplicaManager(environment, owners, logs, configMapper::partitionSettings);
         this.checkpointer = new Checkpointer(partitions, logs, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
@@ -148,6 +151,10 @@ final class PartitionServices {
         return recoveryReporter;
     }
 
+    JournalService journal() {
+        return journal;
+    }
+
     DiskReserve diskReserve() {
         return diskReserve;
     }
@@ -163,6 +170,7 @@ final class PartitionServices {
     void read(MetricSink sink) {
         partitions.read(sink);
         diskReserve.read(sink);
+        journal.read(sink);
         cleaner.read(sink);
     }
 

@@ -14,6 +14,7 @@ import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.journal.Journal;
 import io.rowlock.net.CallerLoopScheduler;
 import io.rowlock.net.VertxInternals;
 import io.rowlock.net.peer.PeerNetwork;
@@ -287,6 +288,8 @@ public final class RunningBroker {
                 owners,
                 shortTimers,
                 pool("rowlock-sync", SYNC_THREADS),
+                pool("rowlock-journal", 1),
+                pool("rowlock-journal-upkeep", Journal.UPKEEP_THREADS),
                 pool("rowlock-disk", config.diskThreads()),
                 pool("rowlock-reader", Math.max(4, processors)),
                 pool("rowlock-opener", processors),

@@ -198,6 +198,8 @@ public final class BrokerInProcess implements AutoCloseable {
                         List.copyOf(owners),
                         timers,
                         syncs,
+                        syncs,
+                        workers,
                         workers,
                         workers,
                         workers,

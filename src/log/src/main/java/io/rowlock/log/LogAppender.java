@@ -198,6 +198,7 @@ final class LogAppender {
         LogView before = contents.view();
         try {
             contents.publish(staged.write(before.closedSegments(), before.activeSegment(), sync));
+            sync.onWritten(staged.last(), before.logEndOffset(), contents.nextOffset());
         } catch (DiskFullException e) {
             unfinished.addAll(staged.newSegments(before.activeSegment()));
             throw health.failDiskFull("cannot write to " + directory, e);

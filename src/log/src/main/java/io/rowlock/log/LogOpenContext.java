@@ -1,6 +1,8 @@
 package io.rowlock.log;
 
+import io.rowlock.log.journal.Journal;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The checkpointed state from which a log is opened.
@@ -11,18 +13,20 @@ import java.io.IOException;
  * @param recoveryPoints lowers the checkpoints before a truncation takes effect
  * @param initialTruncationCount the first value of {@link PartitionLog#truncationCount}; it is unique, so that offsets
  *     taken from an earlier instance of the log are recognized as stale
+ * @param journal the journal of the log's data directory; null for a log on its own
  */
 public record LogOpenContext(
         boolean cleanShutdown,
         long recoveryPoint,
         long logStartOffset,
         RecoveryPoints recoveryPoints,
-        long initialTruncationCount) {
+        long initialTruncationCount,
+        @Nullable Journal journal) {
 
     /** Creates the context for the first log of its name. */
     public LogOpenContext(
             boolean cleanShutdown, long recoveryPoint, long logStartOffset, RecoveryPoints recoveryPoints) {
-        this(cleanShutdown, recoveryPoint, logStartOffset, recoveryPoints, 0);
+        this(cleanShutdown, recoveryPoint, logStartOffset, recoveryPoints, 0, null);
     }
 
     /** The durable record of a log's recovery point. */

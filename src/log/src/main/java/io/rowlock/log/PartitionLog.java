@@ -40,6 +40,7 @@ public final class PartitionLog {
     private final Path directory;
     private final long scannedBytes;
     private final LogHealth health = new LogHealth();
+    private final JournalState journal;
     private final SyncState sync;
     private final LogContents contents;
     private final ProducerState producers;
@@ -66,7 +67,8 @@ public final class PartitionLog {
         this.truncationCount = context.initialTruncationCount();
         this.producers = new ProducerState(producerConfig);
         this.producerStore = new ProducerStateStore(disk, directory);
-        this.sync = new SyncState(disk, directory, recovered);
+        this.journal = new JournalState(context.journal(), directory);
+        this.sync = new SyncState(disk, directory, journal, recovered);
         this.contents = new LogContents(recovered, sync);
         this.appender = new LogAppender(environment, directory, config, contents, producers, sync, health);
         this.removal = new SegmentRemoval(disk, directory, contents, sync);
@@ -213,7 +215,7 @@ public final class PartitionLog {
     }
 
     /**
-     * Returns a request that makes all writes so far durable. Returns null if nothing is unsynced, or if a sync is in
+     * Returns a request that makes all writes so far durable. Returns null if all are synced or in the journal, or if a sync is in
      * flight; the next request then covers the newer writes. Each request must be passed to {@link #completeSync}.
      */
     public @Nullable SyncRequest captureSync() throws LogFailedException {
@@ -251,7 +253,34 @@ public final class PartitionLog {
         if (error != null && !goneByTruncation && !health.isFailed()) {
             health.fail("cannot sync " + directory, error);
         }
+        confirmJournaled();
         return sync.durableEndOffset();
+    }
+
+    /** Sets whether small writes are copied to the journal. The caller then has it committed; see {@link #confirmJournaled}. */
+    public void useJournal(boolean use) {
+        sync.useJournal(use);
+    }
+
+    /** Whether writes in the journal are not durable yet. */
+    public boolean awaitsJournal() {
+        return journal.hasPending();
+    }
+
+    /** Advances {@link #durableEndOffset()} after a commit of the journal. A failed commit fails the log. */
+    public void confirmJournaled() throws LogFailedException {
+        try {
+            if (!health.isFailed()) {
+                sync.confirmJournaled();
+            }
+        } catch (IOException e) {
+            throw health.fail("cannot sync " + directory, e);
+        }
+    }
+
+    /** Everything below this offset is durable, or will be without another {@link #captureSync()}. */
+    public long requestedEndOffset() {
+        return sync.requestedEndOffset();
     }
 
     /** Whether the log is unusable until it is reopened. */
@@ -357,6 +386,7 @@ public final class PartitionLog {
         }
         countTruncation();
         try {
+            journal.release();
             truncation.truncateTo(offset, appender.config());
         } catch (IOException e) {
             throw health.fail("cannot truncate " + directory, e);
@@ -369,6 +399,7 @@ public final class PartitionLog {
         removal.requireNotReplacing();
         countTruncation();
         try {
+            journal.release();
             truncation.truncateFullyAndStartAt(offset, appender.config());
         } catch (IOException e) {
             throw health.fail("cannot truncate " + directory, e);
@@ -487,6 +518,7 @@ public final class PartitionLog {
     }
 
     private void releaseFiles() throws IOException {
+        journal.onClose();
         // The caller may delete the directory next.
         removal.abandon();
         for (Segment segment : view().closedSegments()) {

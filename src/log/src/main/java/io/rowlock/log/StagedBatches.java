@@ -73,6 +73,11 @@ final class StagedBatches {
         return grown;
     }
 
+    /** The batches for the last segment. Something must be staged. */
+    StagedGroup last() {
+        return groups.get(groups.size() - 1);
+    }
+
     /** The segments that come after {@code current}. */
     List<ActiveSegment> newSegments(ActiveSegment current) {
         return groups.stream()

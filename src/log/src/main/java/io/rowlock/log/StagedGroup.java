@@ -16,6 +16,7 @@ final class StagedGroup {
     private final int position;
     private final byte @Nullable [] producerSnapshot;
     private final List<ByteBuf> buffers = new ArrayList<>();
+    private int bytes;
 
     /**
      * Creates a group at the current end of {@code segment}.
@@ -38,6 +39,19 @@ final class StagedGroup {
 
     void add(ByteBuf batch) {
         buffers.add(batch.retain());
+        bytes += batch.readableBytes();
+    }
+
+    int position() {
+        return position;
+    }
+
+    List<ByteBuf> batches() {
+        return buffers;
+    }
+
+    int bytes() {
+        return bytes;
     }
 
     void write() throws IOException {

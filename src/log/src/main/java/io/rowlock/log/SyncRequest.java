@@ -31,6 +31,7 @@ public final class SyncRequest {
     private final boolean withDirectory;
     private final boolean withMetadata;
     private final byte @Nullable [] epochs;
+    private final JournalState.Release rolledEntries;
     private final AtomicBoolean released = new AtomicBoolean();
 
     /** Written before the outcome is handed over to the owner, which reads it. */
@@ -46,7 +47,8 @@ public final class SyncRequest {
             boolean withIndexes,
             boolean withDirectory,
             boolean withMetadata,
-            byte @Nullable [] epochs) {
+            byte @Nullable [] epochs,
+            JournalState.Release rolledEntries) {
         this.disk = disk;
         this.directory = directory;
         this.generation = generation;
@@ -57,6 +59,7 @@ public final class SyncRequest {
         this.withDirectory = withDirectory;
         this.withMetadata = withMetadata;
         this.epochs = epochs;
+        this.rolledEntries = rolledEntries;
     }
 
     /** Everything below this offset is durable once {@link #run()} returned. */
@@ -87,6 +90,7 @@ public final class SyncRequest {
         for (Segment segment : closedSegments) {
             syncClosed(segment);
         }
+        rolledEntries.run();
         // The producer snapshot at the end of a closed segment is named after the next segment's base offset.
         for (int i = 0; i < closedSegments.size(); i++) {
             long next =

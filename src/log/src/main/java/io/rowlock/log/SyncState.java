@@ -13,12 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which part of a log is durable, and what the next sync must cover. Confined to the partition's owner thread.
+ * Tracks which part of a log is durable, and what the next sync must cover. A write becomes durable through a sync of the
+ * log's files, or through the journal. Confined to the partition's owner thread.
  */
 final class SyncState {
 
     private final Disk disk;
     private final Path directory;
+    private final JournalState journal;
 
     /** Closed segments that were not synced since they were closed, oldest first. */
     private final List<Segment> unsynced;
@@ -27,6 +29,19 @@ final class SyncState {
     private final List<Segment> beingSynced = new ArrayList<>();
 
     private long durableEndOffset;
+
+    /** Everything below this offset is durable, in the journal, or covered by the in-flight sync. */
+    private long requestedEndOffset;
+
+    /** The size of the active segment when the last sync was captured, and when the last successful one was. */
+    private int capturedSize;
+
+    private int syncedSize;
+
+    /** Whether a sync was captured since the last journaled write. */
+    private boolean capturedSinceJournaled;
+
+    private boolean useJournal;
     private long recoveryPoint;
     private boolean newFiles = true;
     private boolean metadataUnsynced;
@@ -47,11 +62,13 @@ final class SyncState {
         static final Captured NOTHING = new Captured(false, false, false, false);
     }
 
-    SyncState(Disk disk, Path directory, LogRecovery.Recovered recovered) {
+    SyncState(Disk disk, Path directory, JournalState journal, LogRecovery.Recovered recovered) {
         this.disk = disk;
         this.directory = directory;
+        this.journal = journal;
         this.unsynced = new ArrayList<>(recovered.unsynced());
         this.durableEndOffset = recovered.durableEndOffset();
+        this.requestedEndOffset = recovered.durableEndOffset();
         this.recoveryPoint = recovered.durableEndOffset();
         this.epochsChanged = recovered.epochsChanged();
     }
@@ -66,6 +83,35 @@ final class SyncState {
 
     boolean inFlight() {
         return inFlight;
+    }
+
+    long requestedEndOffset() {
+        return requestedEndOffset;
+    }
+
+    void useJournal(boolean use) {
+        useJournal = use;
+    }
+
+    /**
+     * Journals a write if that is enough to make it durable. It is not if an earlier write still needs a sync, or if
+     * files or leader epochs have changed.
+     */
+    void onWritten(StagedGroup group, long startOffset, long endOffset) {
+        boolean filesDurable = !newFiles && !metadataUnsynced && unsynced.isEmpty() && !captured.newFiles();
+        boolean epochsDurable = !epochsChanged && !epochsPostponed && !epochAssigned;
+        if (useJournal && startOffset == requestedEndOffset && filesDurable && epochsDurable) {
+            int durablePosition = inFlight && capturedSinceJournaled ? syncedSize : group.position();
+            if (journal.append(group, durablePosition, startOffset, endOffset)) {
+                requestedEndOffset = endOffset;
+                capturedSinceJournaled = false;
+            }
+        }
+    }
+
+    /** Advances the durable end offset over the committed journal entries. Throws if a commit has failed. */
+    void confirmJournaled() throws IOException {
+        durableEndOffset = journal.confirm(durableEndOffset);
     }
 
     void onRoll(Segment closed) {
@@ -104,7 +150,7 @@ final class SyncState {
 
     @Nullable
     SyncRequest capture(LogView view, LeaderEpochs epochs, boolean withIndexes) {
-        boolean anythingNew = view.logEndOffset() > durableEndOffset || epochsChanged || !unsynced.isEmpty();
+        boolean anythingNew = view.logEndOffset() > requestedEndOffset || epochsChanged || !unsynced.isEmpty();
         if (inFlight || (!anythingNew && !withIndexes)) {
             return null;
         }
@@ -118,12 +164,16 @@ final class SyncState {
                 withIndexes,
                 newFiles,
                 metadataUnsynced,
-                epochsChanged || epochAssigned || epochsPostponed ? epochs.encode() : null);
+                epochsChanged || epochAssigned || epochsPostponed ? epochs.encode() : null,
+                journal.releaseIfRolled(view.activeSegment().baseOffset()));
         for (Segment segment : unsynced) {
             retain(segment.file());
         }
         retain(view.activeSegment().file());
         beginSync();
+        requestedEndOffset = view.logEndOffset();
+        capturedSize = view.segmentSizeInBytes(view.segmentCount() - 1);
+        capturedSinceJournaled = true;
         inFlight = true;
         return request;
     }
@@ -164,11 +214,12 @@ final class SyncState {
         boolean current = request.generation() == generation;
         if (synced && current) {
             durableEndOffset = Math.max(durableEndOffset, request.endOffset());
+            syncedSize = capturedSize;
         }
         if (synced && current && !epochsPostponed) {
             // Closed segments are synced with their indexes in any case.
             recoveryPoint =
-                    request.withIndexes() ? durableEndOffset : Math.max(recoveryPoint, request.activeBaseOffset());
+                    request.withIndexes() ? request.endOffset() : Math.max(recoveryPoint, request.activeBaseOffset());
         }
         if (!synced || !current) {
             requeue();
@@ -187,6 +238,8 @@ final class SyncState {
         epochsChanged |= inFlight;
         generation++;
         durableEndOffset = Math.min(durableEndOffset, offset);
+        requestedEndOffset = durableEndOffset;
+        journal.clearPending();
         recoveryPoint = Math.min(recoveryPoint, offset);
         unsynced.removeIf(segment -> segment.baseOffset() >= activeBase);
         beingSynced.removeIf(segment -> segment.baseOffset() >= activeBase);

@@ -15,8 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Disk {
 
+    /** The alignment that {@link #openForDirectWrites} requires. */
+    int DIRECT_BLOCK_BYTES = 4096;
+
     /** Opens for reading and writing; creates an empty file if there is none. */
     DiskFile openOrCreate(Path file) throws IOException;
+
+    /**
+     * Like {@link #openOrCreate}, but writes bypass the page cache where the system allows it. They still need a sync. The
+     * position, length and memory address of each write must be multiples of {@link #DIRECT_BLOCK_BYTES}.
+     */
+    default DiskFile openForDirectWrites(Path file) throws IOException {
+        return openOrCreate(file);
+    }
 
     /** Opens an existing file for reading only. Throws {@link NoSuchFileException} if there is none. */
     DiskFile openForRead(Path file) throws IOException;

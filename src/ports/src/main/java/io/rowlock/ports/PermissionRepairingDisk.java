@@ -88,6 +88,11 @@ public final class PermissionRepairingDisk implements Disk {
     }
 
     @Override
+    public DiskFile openForDirectWrites(Path file) throws IOException {
+        return call(file, () -> disk.openForDirectWrites(file));
+    }
+
+    @Override
     public DiskFile openForRead(Path file) throws IOException {
         return call(file, () -> disk.openForRead(file));
     }

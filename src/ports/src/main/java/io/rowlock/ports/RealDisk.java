@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The machine's file system, through {@link FileChannel}. */
 public final class RealDisk implements Disk {
 
+    private static final System.Logger LOG = System.getLogger(RealDisk.class.getName());
+
     /** Linux generates a new id at each boot. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -48,6 +50,28 @@ public final class RealDisk implements Disk {
         } catch (IOException e) {
             throw errors.classifyWrite(e, file, 0);
         }
+    }
+
+    /** Only on Linux. File systems such as tmpfs reject the option, and others need a larger alignment. */
+    @Override
+    public DiskFile openForDirectWrites(Path file) throws IOException {
+        if ("Linux".equals(System.getProperty("os.name")) && isNative(file)) {
+            try {
+                if (DIRECT_BLOCK_BYTES
+                                % Files.getFileStore(file.toAbsolutePath().resolveSibling(""))
+                                        .getBlockSize()
+                        == 0) {
+                    // A reference to the class would cause a compiler warning that cannot be suppressed.
+                    OpenOption direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                            .getField("DIRECT")
+                            .get(null);
+                    return open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, direct);
+                }
+            } catch (IOException | ReflectiveOperationException | UnsupportedOperationException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Writes to " + file + " use the page cache", e);
+            }
+        }
+        return openOrCreate(file);
     }
 
     @Override

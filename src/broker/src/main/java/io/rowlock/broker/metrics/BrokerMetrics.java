@@ -99,6 +99,14 @@ public final class BrokerMetrics {
             "Largest lag of any follower replica on this node behind its leader, in records");
 
     public static final Metric SYNCS = Metric.histogram("rowlock_log_sync_seconds", "Duration of log syncs to disk");
+    public static final Metric JOURNAL_SIZE = Metric.gauge(
+            "rowlock_journal_bytes", "Size of the journal's files, and the part of them that holds entries", "state");
+    public static final Metric JOURNAL_APPENDS = Metric.counter(
+            "rowlock_journal_append_bytes_total",
+            "Bytes of small appends that went to the journal, or were synced in their segments because it had no room",
+            "result");
+    public static final Metric JOURNAL_CHECKPOINTS = Metric.counter(
+            "rowlock_journal_checkpoints_total", "Checkpoints that synced segments to free space in the journal");
     public static final Metric DISK_FREE =
             Metric.gauge("rowlock_disk_free_bytes", "Usable space on the data directory's disk");
     public static final Metric DISK_FULL = Metric.gauge(
@@ -210,6 +218,9 @@ public final class BrokerMetrics {
                 ISR_CHANGES,
                 REPLICA_LAG,
                 SYNCS,
+                JOURNAL_SIZE,
+                JOURNAL_APPENDS,
+                JOURNAL_CHECKPOINTS,
                 DISK_FREE,
                 DISK_FULL,
                 COMPACTIONS,

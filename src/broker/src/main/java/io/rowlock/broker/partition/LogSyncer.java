@@ -132,7 +132,7 @@ final class LogSyncer {
             // A rolled segment is not synced yet.
             return true;
         }
-        long unsynced = written.logEndOffset() - durable;
+        long unsynced = written.logEndOffset() - log.requestedEndOffset();
         if (policy.syncBeforeAck()) {
             return !delayForGroupCommit(unsynced > 0);
         }

@@ -19,6 +19,7 @@ import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.directory.LogStartUpdate;
 import io.rowlock.log.file.InconsistentTopicIdException;
+import io.rowlock.log.journal.Journal;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
@@ -250,13 +251,15 @@ public final class PartitionLogManager {
     }
 
     /**
-     * Writes the checkpoints after all logs were closed. Also writes the clean-shutdown marker if all of them closed
+     * Empties the journal and writes the checkpoints after all logs were closed. Also writes the clean-shutdown marker if all of them closed
      * cleanly.
      *
      * @param brokerEpoch the broker epoch of this process
      */
     synchronized void markCleanShutdown(long brokerEpoch) {
         try {
+            // First, because it frees disk space.
+            directory.journal().drain();
             directory.writeCheckpoints(closed);
             if (allClean) {
                 directory.markCleanShutdown(brokerEpoch);
@@ -294,6 +297,11 @@ public final class PartitionLogManager {
 
     LogTaskQueue queue() {
         return queue;
+    }
+
+    /** See {@link Journal#checkpointSoon}. */
+    public void checkpointJournalSoon() {
+        directory.journal().checkpointSoon();
     }
 
     /** Closes the files that were not used since the last call. Blocks. */

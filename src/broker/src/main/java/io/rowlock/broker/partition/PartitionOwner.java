@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.partition.storage.JournalCommitter;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
@@ -28,15 +29,22 @@ public final class PartitionOwner {
     private final Clock clock;
     private final Scheduler scheduler;
     private final Scheduler shortScheduler;
+    private final JournalWaiters journalWaiters;
     private List<Partition> toWrite = new ArrayList<>();
     private final Set<Partition> waiting = new LinkedHashSet<>();
 
     /** @param shortScheduler times delays of a few milliseconds, preferably on the calling thread */
-    public PartitionOwner(OwnerExecutor executor, Clock clock, Scheduler scheduler, Scheduler shortScheduler) {
+    public PartitionOwner(
+            OwnerExecutor executor,
+            Clock clock,
+            Scheduler scheduler,
+            Scheduler shortScheduler,
+            JournalCommitter committer) {
         this.executor = executor;
         this.clock = clock;
         this.scheduler = scheduler;
         this.shortScheduler = shortScheduler;
+        this.journalWaiters = new JournalWaiters(executor, committer);
     }
 
     /**
@@ -188,6 +196,10 @@ public final class PartitionOwner {
         if (!waiting.isEmpty()) {
             expireLater();
         }
+    }
+
+    JournalWaiters journalWaiters() {
+        return journalWaiters;
     }
 
     Clock clock() {

@@ -26,7 +26,7 @@ final class ReplicaLog {
     /** Callbacks to the log's replica, called on the owner. */
     interface Listener {
 
-        /** A sync succeeded. */
+        /** A sync or a commit of the journal succeeded. */
         void onSynced();
 
         /** The log is unusable after a disk error or an internal error. */
@@ -46,12 +46,17 @@ final class ReplicaLog {
         void apply(PartitionLog log) throws IOException;
     }
 
+    private static final String SYNC_FAILED = "cannot sync, and a retry could hide lost writes";
+
     private final PartitionKey key;
     private final Supplier<FlushPolicy> policy;
     private final Executor onOwner;
     private final Listener listener;
     private final LogSyncer syncer;
     private final DiskReservation reservation;
+    private final JournalWaiters journalWaiters;
+    private final JournalWaiters.Waiter journalWaiter = this::onJournalCommit;
+    private boolean awaitsJournal;
     private @Nullable PartitionLog log;
     /** A write hit a full disk and is not rolled back yet. */
     private boolean rollingBack;
@@ -71,6 +76,7 @@ final class ReplicaLog {
         this.policy = policy;
         this.onOwner = onOwner;
         this.listener = listener;
+        this.journalWaiters = owner.journalWaiters();
         this.reservation = new DiskReservation(environment.reserve(), owner);
         this.syncer = new LogSyncer(owner, environment.syncPool(), environment.metrics(), new LogSyncer.Listener() {
             @Override
@@ -184,20 +190,52 @@ final class ReplicaLog {
 
     /** Writes the staged batches. Returns whether that succeeded. */
     boolean write() {
-        boolean written = change("cannot write", PartitionLog::write);
-        if (written) {
-            reservation.releaseAll();
-        }
-        return written;
+        return write(PartitionLog::write);
     }
 
     /** Writes fetched records, for which space is reserved. Returns whether that succeeded. */
     boolean appendAsFollower(ByteBuf records) {
-        boolean written = change("cannot write", current -> current.appendAsFollower(records));
-        if (written) {
-            reservation.releaseAll();
+        return write(current -> current.appendAsFollower(records));
+    }
+
+    private boolean write(Change write) {
+        PartitionLog current = log;
+        if (current == null) {
+            return false;
         }
-        return written;
+        current.useJournal(policy.get().syncBeforeAck());
+        if (!change("cannot write", write)) {
+            return false;
+        }
+        reservation.releaseAll();
+        if (current.awaitsJournal()) {
+            if (!awaitsJournal) {
+                awaitsJournal = true;
+                journalWaiters.add(journalWaiter);
+            }
+            journalWaiters.commitSoon();
+        }
+        return true;
+    }
+
+    /** As {@link JournalWaiters.Waiter#onCommit()}. */
+    private boolean onJournalCommit() {
+        PartitionLog current = log;
+        if (current != null) {
+            try {
+                long before = current.durableEndOffset();
+                current.confirmJournaled();
+                if (current.durableEndOffset() > before) {
+                    listener.onSynced();
+                }
+            } catch (IOException e) {
+                listener.onFailure(SYNC_FAILED, e);
+            } catch (RuntimeException | Error e) {
+                listener.onFailure("internal error", e);
+            }
+        }
+        awaitsJournal = log != null && log.awaitsJournal();
+        return awaitsJournal;
     }
 
     /**
@@ -274,7 +312,7 @@ final class ReplicaLog {
         if (failure == null) {
             listener.onSynced();
         } else {
-            listener.onFailure("cannot sync, and a retry could hide lost writes", failure);
+            listener.onFailure(SYNC_FAILED, failure);
         }
     }
 

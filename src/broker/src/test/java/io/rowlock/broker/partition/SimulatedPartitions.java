@@ -23,6 +23,7 @@ import io.rowlock.broker.partition.reporting.RetentionReporter;
 import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.broker.partition.storage.JournalCommitter;
 import io.rowlock.broker.partition.storage.LogLoadingProgress;
 import io.rowlock.broker.partition.storage.SegmentFileDeleter;
 import io.rowlock.broker.partition.storage.UnsyncedAckGate;
@@ -30,6 +31,8 @@ import io.rowlock.log.LogConfig;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.journal.Journal;
+import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.ports.RandomSource;
@@ -119,6 +122,7 @@ public final class SimulatedPartitions {
     public final ArrayDeque<Runnable> cleanerTasks = new ArrayDeque<>();
 
     public long diskReserveBytes;
+    public JournalConfig journalConfig = JournalConfig.OFF;
     public RetentionConfig retention = RetentionConfig.KEEP_ALL;
     /** Runs in the middle of it when a topic is assigned: as another thread might come. */
     Runnable whenAssigned = () -> {};
@@ -158,6 +162,9 @@ public final class SimulatedPartitions {
     public void start() throws IOException {
         disk.useClock(clock);
         LogDirectory opened = LogDirectory.open(new LogEnvironment(disk, clock, random), ROOT);
+        Journal journal = opened.configureJournal(journalConfig, diskReserveBytes, Runnable::run);
+        journal.enable();
+        JournalCommitter committer = new JournalCommitter(journal, syncs::add, clock, scheduler, nanos -> {});
         PartitionLogManager logs = new PartitionLogManager(
                 opened,
                 task -> logPool.execute(task),
@@ -180,7 +187,10 @@ public final class SimulatedPartitions {
                 new ReplicaMetrics(),
                 new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)));
         ReplicaManager fresh = new ReplicaManager(
-                environment, List.of(new PartitionOwner(owner, clock, scheduler, scheduler)), logs, topic -> {
+                environment,
+                List.of(new PartitionOwner(owner, clock, scheduler, scheduler, committer)),
+                logs,
+                topic -> {
                     whenAssigned.run();
                     return new PartitionSettings(
                             new RecordBatchValidator(1 << 20),

@@ -18,6 +18,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.UnsyncedTopics;
+import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.ports.Clock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimProcess;
@@ -38,6 +39,9 @@ final class SimBrokerProcess {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration HAND_OVER_MAX = Duration.ofSeconds(5);
     private static final Duration AGAIN = Duration.ofMillis(500);
+
+    /** Small, so that it recycles its files and some appends are too large for it. */
+    private static final JournalConfig JOURNAL = new JournalConfig(128 << 10, 512);
 
     private final SimWorld world;
     private final SimNode node;
@@ -69,7 +73,8 @@ final class SimBrokerProcess {
         this.membership =
                 new Membership(store, clock, process, registration(), BrokerEpochFile.open(disk, DATA), new Watch());
         this.broker = new Broker(
-                new Broker.Config(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1),
+                new Broker.Config(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1)
+                        .withJournal(JOURNAL),
                 new Broker.Ports(clock, process, random, new MapLogLevels()),
                 SimThreads.of(process, random.split(), node::slowness),
                 directory,

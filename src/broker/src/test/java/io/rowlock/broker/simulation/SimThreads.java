@@ -25,6 +25,8 @@ final class SimThreads {
                 List.of(new Owner(process, random, slowness), new Owner(process, random, slowness)),
                 process,
                 pool(process, random, SYNC_MICROS, slowness),
+                pool(process, random, SYNC_MICROS, slowness),
+                pool(process, random, SYNC_MICROS, slowness),
                 disk,
                 disk,
                 disk,

@@ -2,6 +2,7 @@ package io.rowlock.log.check;
 
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.directory.DirectoryOwner;
+import io.rowlock.log.journal.JournalReader;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,7 @@ public final class DirectoryCheck {
         boolean clean = disk.exists(root.resolve(CLEAN_SHUTDOWN));
         Map<TopicPartition, Long> recoveryPoints = offsets(RECOVERY_POINTS);
         Map<TopicPartition, Long> logStarts = offsets(LOG_STARTS);
+        checkJournal();
         Map<String, TopicPartition> directories = new TreeMap<>();
         for (String name : disk.list(root)) {
             TopicPartition partition = partitionAt(name);
@@ -80,6 +82,29 @@ public final class DirectoryCheck {
             }
         });
         return new DirectoryReport(root, id, clean, reports, findings);
+    }
+
+    private void checkJournal() {
+        Path journal = root.resolve("journal");
+        try {
+            long bytes = JournalReader.open(disk, root).pendingBytes();
+            if (bytes > 0) {
+                findings.add(Finding.note(
+                        journal,
+                        -1,
+                        -1,
+                        "it holds " + bytes
+                                + " bytes of records that the segments may lack; the next start writes them"));
+            }
+        } catch (IOException e) {
+            findings.add(Finding.damage(
+                    journal,
+                    -1,
+                    -1,
+                    String.valueOf(e.getMessage()),
+                    "move it and " + META
+                            + " out of the data directory; the replicas then leave the ISR and catch up"));
+        }
     }
 
     private String directoryId() throws IOException {

@@ -15,6 +15,9 @@ import io.rowlock.log.file.InconsistentTopicIdException;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
 import io.rowlock.log.file.SyncFailureMarker;
+import io.rowlock.log.journal.Journal;
+import io.rowlock.log.journal.JournalConfig;
+import io.rowlock.log.journal.JournalReplay;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.ports.Disk;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +74,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Map<TopicPartition, PartitionLog> logs = new HashMap<>();
 
     private long openings;
+    private volatile Journal journal;
 
     private LogDirectory(
             LogEnvironment environment,
@@ -86,6 +91,7 @@ public final class LogDirectory implements AutoCloseable {
         this.id = id;
         this.cleanShutdownEpoch = cleanShutdownEpoch;
         this.pageCache = pageCache;
+        this.journal = Journal.off(environment, root);
         this.checkpoints = LogCheckpoints.load(disk, root);
         this.spare = SpareSpace.open(disk, root);
         this.caseConflicts = new CaseConflicts(disk, root, LOCK);
@@ -96,7 +102,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Locks the directory, and creates it with a new id if necessary. Reads and deletes the clean shutdown marker.
+     * Locks the directory, and creates it with a new id if necessary. Reads and deletes the clean shutdown marker,
+     * and replays the journal.
      *
      * @throws DirectoryLockedException if another process holds the lock
      * @throws ForeignDirectoryException if it holds logs of another broker
@@ -115,6 +122,7 @@ public final class LogDirectory implements AutoCloseable {
             OptionalLong cleanEpoch = CleanShutdownFile.read(disk, root);
             PageCacheMarker pageCache = PageCacheMarker.read(disk, root, isNew || cleanEpoch.isPresent());
             CleanShutdownFile.delete(disk, root);
+            JournalReplay.run(environment, root);
             LogDirectory opened = new LogDirectory(environment, root, lock, id, cleanEpoch, pageCache);
             opened.purgeLeftovers();
             return opened;
@@ -142,6 +150,19 @@ public final class LogDirectory implements AutoCloseable {
         Set<String> names = new HashSet<>(disk.list(root));
         checkpoints.removeStale(missingLogs, names);
         directories.purgeDeleted(names);
+    }
+
+    /** Replaces the journal, which is off by default. Call it before any log is opened. See {@link Journal#Journal}. */
+    public synchronized Journal configureJournal(JournalConfig config, long diskReserveBytes, Executor pool) {
+        if (!opened.isEmpty()) {
+            throw new IllegalStateException("logs of " + root + " were opened before its journal was configured");
+        }
+        journal = new Journal(environment, root, config, diskReserveBytes, pool);
+        return journal;
+    }
+
+    public Journal journal() {
+        return journal;
     }
 
     /** The random id that the directory received when it was created. */
@@ -247,6 +268,7 @@ public final class LogDirectory implements AutoCloseable {
             TopicPartition partition, UUID topicId, LogConfig config, ProducerStateConfig producerConfig)
             throws IOException {
         caseConflicts.claim(partition);
+        journal.release(directories.path(partition));
         LogOpenContext context;
         synchronized (this) {
             rewriteInventoryIfDue();
@@ -257,7 +279,8 @@ public final class LogDirectory implements AutoCloseable {
                     checkpoints.logStarts().get(partition),
                     (recoveryPoint, logStart) ->
                             lowerCheckpoints(Map.of(partition, recoveryPoint), Map.of(partition, logStart)),
-                    TRUNCATIONS_PER_LOG * openings++);
+                    TRUNCATIONS_PER_LOG * openings++,
+                    journal);
         }
         Path directory = directories.path(partition);
         PartitionLog log;
@@ -415,6 +438,7 @@ public final class LogDirectory implements AutoCloseable {
      * Records that the process with this broker epoch closed all logs cleanly. Call it last, before {@link #close()}.
      */
     public void markCleanShutdown(long brokerEpoch) throws IOException {
+        journal.drain();
         CleanShutdownFile.write(disk, root, brokerEpoch);
     }
 
@@ -423,6 +447,7 @@ public final class LogDirectory implements AutoCloseable {
      * path, which contains the topic id.
      */
     public Path renameAsStray(TopicPartition partition) throws IOException {
+        journal.release(directories.path(partition));
         removeState(partition);
         return directories.renameAsStray(partition);
     }
@@ -434,6 +459,7 @@ public final class LogDirectory implements AutoCloseable {
     public void delete(TopicPartition partition) throws IOException {
         removeState(partition);
         directories.delete(partition);
+        journal.releaseDeleted(directories.path(partition));
     }
 
     /** Removes the partition's checkpoints, so that a new log of the same name does not inherit them. */
@@ -448,9 +474,11 @@ public final class LogDirectory implements AutoCloseable {
         environment.fileHandles().closeIdle();
     }
 
-    /** Releases the lock. */
+    /** Closes the journal, and releases the lock. */
     @Override
     public void close() throws IOException {
-        lock.close();
+        try (lock) {
+            journal.close();
+        }
     }
 }

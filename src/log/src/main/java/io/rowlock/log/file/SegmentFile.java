@@ -33,6 +33,9 @@ public final class SegmentFile implements DiskFile {
     private final Disk disk;
     private final FileHandleCache fileHandles;
 
+    /** Of 2 concurrent syncs, Linux would report a failure to only one. */
+    private final Object syncLock = new Object();
+
     /** Guarded by this, like every change from closed to open and back. */
     private volatile Path path;
 
@@ -44,6 +47,7 @@ public final class SegmentFile implements DiskFile {
     private volatile int users = CLOSED;
 
     private volatile int references = 1;
+    private volatile boolean retired;
 
     /** Whether the handle was used since the last {@link #checkIdle()}. */
     private volatile boolean used;
@@ -129,9 +133,14 @@ public final class SegmentFile implements DiskFile {
 
     /**
      * Releases the log's reference before the file is deleted or its name is reused. If readers remain, the handle is
-     * pinned open, because the path will no longer lead to this file.
+     * pinned open, because the path will no longer lead to this file. Idempotent, because a log whose truncation failed
+     * still lists the files that it has retired.
      */
     public void retire() throws IOException {
+        if (retired) {
+            return;
+        }
+        retired = true;
         if (REFERENCES.compareAndSet(this, 1, 0)) {
             closePermanently();
             return;
@@ -214,11 +223,25 @@ public final class SegmentFile implements DiskFile {
     public void sync() throws IOException {
         DiskFile open = acquireHandle(true);
         try {
-            requireNoFailedSync();
             sync(open);
         } finally {
             releaseHandle();
         }
+    }
+
+    /**
+     * Syncs the file if it has unsynced writes and is not closed permanently. Throws if any sync of it has failed. The
+     * caller needs no reference.
+     */
+    public void syncWrites() throws IOException {
+        if (isUnsynced() && tryRetain()) {
+            try {
+                sync();
+            } finally {
+                release();
+            }
+        }
+        requireNoFailedSync();
     }
 
     @Override
@@ -256,14 +279,17 @@ public final class SegmentFile implements DiskFile {
     }
 
     private void sync(DiskFile open) throws IOException {
-        int covered = writes;
-        try {
-            SyncFailureMarker.sync(disk, path, open);
-        } catch (IOException e) {
-            syncFailure = e;
-            throw e;
+        synchronized (syncLock) {
+            requireNoFailedSync();
+            int covered = writes;
+            try {
+                SyncFailureMarker.sync(disk, path, open);
+            } catch (IOException e) {
+                syncFailure = e;
+                throw e;
+            }
+            syncedWrites = covered;
         }
-        syncedWrites = covered;
     }
 
     /** Call while holding the handle. Before that, an eviction could still fail to sync the file. */

@@ -42,7 +42,8 @@ public class BrokerEngine implements Engine {
                         settings.diskReserveBytes(),
                         settings.broker(),
                         Runtime.getRuntime().availableProcessors(),
-                        Stream.ofNullable(settings.administrator()).toList()),
+                        Stream.ofNullable(settings.administrator()).toList(),
+                        settings.journal()),
                 new Broker.Ports(
                         context.environment().clock(),
                         context.scheduler(),

@@ -18,4 +18,12 @@ public interface LogConfig {
     /** The free space to reserve on the data directory's disk, in bytes or with K, M, G or T. */
     @WithDefault("1G")
     String diskReserve();
+
+    /** The size up to which the journal grows, in bytes or with K, M, G or T. 0 turns it off. */
+    @WithDefault("1G")
+    String journalSize();
+
+    /** The largest write to a partition that goes to the journal. */
+    @WithDefault("256K")
+    String journalThreshold();
 }

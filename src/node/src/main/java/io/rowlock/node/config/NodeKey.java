@@ -112,6 +112,16 @@ public record NodeKey(String name, String defaultValue, String description) {
                     "The free space to reserve on the data directory's disk, in bytes or with K,"
                             + " M, G or T. Below it, the node rejects produce requests."),
             new NodeKey(
+                    "rowlock.log.journal-size",
+                    "1G",
+                    "The size up to which the journal grows, at least 1M. The journal makes small appends to all"
+                            + " partitions durable with one sync. With 0, each partition syncs its own file."),
+            new NodeKey(
+                    "rowlock.log.journal-threshold",
+                    "256K",
+                    "The largest write to a partition that goes to the journal, up to 1M. A larger one is"
+                            + " synced in its segment file, and so is not written twice."),
+            new NodeKey(
                     "rowlock.log.open-files",
                     "",
                     "The maximum number of open segment files. The default is half of"

@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.ports.SystemLimits;
 import io.rowlock.sql.SourceSettings;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param stuckAfter how long a critical thread may hang, 1 second to 1 hour
  * @param openFiles how many files of segments may be open at once, 16 or more
  * @param diskReserveBytes the disk space that records must leave free
+ * @param journal the limits of the journal
  * @param broker Kafka's settings
  * @param administrator the first administrator, if one is configured
  * @param outboxSources the applications' databases, in order of their names
@@ -41,6 +43,7 @@ public record NodeSettings(
         Durability durability,
         int openFiles,
         long diskReserveBytes,
+        JournalConfig journal,
         BrokerSettings broker,
         @Nullable InitialUser administrator,
         List<SourceSettings> outboxSources,
@@ -52,6 +55,8 @@ public record NodeSettings(
     private static final int FEWEST_OPEN_FILES = 16;
     private static final int MOST_OPEN_FILES = 10_000_000;
     private static final int OPEN_FILES_ENOUGH = 10_000;
+    private static final long SMALLEST_JOURNAL = 1 << 20;
+    private static final long LARGEST_JOURNAL_THRESHOLD = 1 << 20;
     private static final Pattern RACK_MISTAKE = Pattern.compile("^[" + ValueCleanup.QUOTES + "]|\"$|\\$\\(|\\p{Cntrl}");
 
     public NodeSettings {
@@ -111,6 +116,7 @@ public record NodeSettings(
                 ValueParser.oneOf("rowlock.log.durability", log.durability(), Durability.class),
                 openFiles(log.openFiles()),
                 ValueParser.bytes("rowlock.log.disk-reserve", log.diskReserve()),
+                journal(log),
                 broker,
                 administrator,
                 OutboxSources.read(outbox),
@@ -120,6 +126,19 @@ public record NodeSettings(
                         databaseStartTimeout,
                         Duration.ofSeconds(1),
                         Duration.ofHours(1)));
+    }
+
+    private static JournalConfig journal(LogConfig log) {
+        long size = ValueParser.bytes("rowlock.log.journal-size", log.journalSize());
+        if (size > 0 && size < SMALLEST_JOURNAL) {
+            throw ValueParser.invalid(
+                    "rowlock.log.journal-size", log.journalSize(), "at least 1M, or 0 for no journal");
+        }
+        long threshold = ValueParser.bytes("rowlock.log.journal-threshold", log.journalThreshold());
+        if (threshold > LARGEST_JOURNAL_THRESHOLD) {
+            throw ValueParser.invalid("rowlock.log.journal-threshold", log.journalThreshold(), "at most 1M");
+        }
+        return new JournalConfig(size, threshold);
     }
 
     private static int openFiles(Optional<String> value) {

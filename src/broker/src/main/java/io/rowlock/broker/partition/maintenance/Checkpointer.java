@@ -124,6 +124,7 @@ public final class Checkpointer {
         if (!checkpoints.isEmpty()) {
             write(checkpoints);
         }
+        logs.checkpointJournalSoon();
         logs.closeIdleFiles();
         scheduler.schedule(interval, this::runRound);
     }

@@ -22,6 +22,7 @@ import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -92,7 +93,8 @@ public final class SaslBroker implements AutoCloseable {
                         2,
                         List.of(users).stream()
                                 .map(user -> new InitialUser(user, password(user)))
-                                .toList()),
+                                .toList(),
+                        JournalConfig.OFF),
                 new Broker.Ports(clock, scheduler, random, new MapLogLevels()),
                 new RunningBroker.Dependencies(
                         vertx,

@@ -1,0 +1,113 @@
+package io.rowlock.broker.partition.storage;
+
+import io.rowlock.log.journal.Journal;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
+
+/**
+ * Decides when the journal commits. One commit runs at a time, and the next one covers all appends made meanwhile.
+ * {@link GroupCommitDelay} may hold it back for more. Thread-safe, never blocks.
+ */
+public final class JournalCommitter {
+
+    /**
+     * The delay treats a faster commit as if it took this long. A commit costs CPU time however fast the disk is, and
+     * producers need some time for their next requests.
+     */
+    private static final long COMMIT_NANOS_MIN = 500_000;
+
+    private final Journal journal;
+    private final Executor thread;
+    private final Clock clock;
+    private final Scheduler shortTimers;
+    private final LongConsumer commitNanos;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Runnable commitTask = this::commitWhileDue;
+
+    // Guarded by this.
+    private final GroupCommitDelay delay = new GroupCommitDelay();
+    private boolean requested;
+    private boolean running;
+    private boolean timerSet;
+
+    /**
+     * @param thread runs the blocking commits and nothing else
+     * @param commitNanos receives the duration of each commit
+     */
+    public JournalCommitter(
+            Journal journal, Executor thread, Clock clock, Scheduler shortTimers, LongConsumer commitNanos) {
+        this.journal = journal;
+        this.thread = thread;
+        this.clock = clock;
+        this.shortTimers = shortTimers;
+        this.commitNanos = commitNanos;
+    }
+
+    /** Runs {@code listener} after each commit, on the journal's thread. It must not block. */
+    public void subscribe(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** Commits the appends so far soon, and then runs the listeners. */
+    public void request() {
+        boolean start;
+        synchronized (this) {
+            requested = true;
+            start = !running && beginIfDue();
+        }
+        if (start) {
+            thread.execute(commitTask);
+        }
+    }
+
+    /** Returns whether the caller must commit now. Otherwise a later request or the timer does. */
+    private synchronized boolean beginIfDue() {
+        running = requested && !shouldDelay();
+        requested &= !running;
+        return running;
+    }
+
+    private boolean shouldDelay() {
+        int waiting = journal.openBatches();
+        long now = clock.monotonicNanos();
+        if (waiting == 0 || !delay.shouldDelay(waiting, now)) {
+            return false;
+        }
+        if (!timerSet) {
+            timerSet = true;
+            shortTimers.schedule(Duration.ofNanos(delay.deadlineNanos() - now), this::onTimer);
+        }
+        return true;
+    }
+
+    private void onTimer() {
+        boolean start;
+        synchronized (this) {
+            timerSet = false;
+            start = !running && beginIfDue();
+        }
+        if (start) {
+            thread.execute(commitTask);
+        }
+    }
+
+    private void commitWhileDue() {
+        do {
+            long begin = clock.monotonicNanos();
+            int batches = journal.commit();
+            if (batches > 0) {
+                long end = clock.monotonicNanos();
+                commitNanos.accept(end - begin);
+                synchronized (this) {
+                    delay.onSynced(batches, journal.openBatches(), Math.max(COMMIT_NANOS_MIN, end - begin), end);
+                }
+            }
+            listeners.forEach(Runnable::run);
+        } while (beginIfDue());
+    }
+}

@@ -1,0 +1,296 @@
+package io.rowlock.log.journal;
+
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.file.SegmentFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes small writes to many segment files durable with one sync. Thread-safe.
+ *
+ * <p>A log writes to its segment file, and then copies the same bytes into the open group with {@link #append}.
+ * {@link #commit()} writes and syncs that group while the next one fills. After a crash, {@link JournalReplay} repeats
+ * the writes. An append never waits: if the journal rejects it, the log syncs its own file.
+ *
+ * <p>The journal creates its files and buffers with the first append.
+ */
+public final class Journal {
+
+    /** The number of segments that a checkpoint syncs at once. */
+    static final int CHECKPOINT_THREADS = 4;
+
+    /** The threads that checkpoints and the creation of files can use. */
+    public static final int UPKEEP_THREADS = CHECKPOINT_THREADS + 1;
+
+    private static final System.Logger LOG = System.getLogger(Journal.class.getName());
+
+    private final LogEnvironment environment;
+    private final Path root;
+    private final JournalConfig config;
+    private final JournalRing ring;
+    private final JournalUpkeep upkeep;
+
+    /** Held while a group is written. Take it before this object's monitor. */
+    private final Object commitLock = new Object();
+
+    /** Guarded by {@link #commitLock}. */
+    private @Nullable GroupBuffer spare;
+
+    // Guarded by this.
+    private @Nullable GroupBuffer open;
+    private JournalCommit openCommit = new JournalCommit(1);
+    private @Nullable IOException failure;
+    private long incarnations;
+    private long appendedBytes;
+    private long overflowBytes;
+
+    /** Written under this object's monitor. */
+    private volatile int openBatches;
+
+    private volatile boolean enabled;
+
+    /**
+     * Creates an empty journal that accepts no appends until {@link #enable()}.
+     *
+     * @param root the data directory, whose earlier journal is replayed already
+     * @param diskReserveBytes the disk space that the journal must leave free
+     * @param pool creates files and runs checkpoints; see {@link #UPKEEP_THREADS}
+     */
+    public Journal(LogEnvironment environment, Path root, JournalConfig config, long diskReserveBytes, Executor pool) {
+        this.environment = environment;
+        this.root = root;
+        this.config = config;
+        // A file with unsynced writes is expensive to evict, so half of the handles stay available for other files.
+        this.ring =
+                new JournalRing(config, Math.max(1, environment.fileHandles().max() / 2));
+        this.upkeep = new JournalUpkeep(environment, root, config, diskReserveBytes, ring, pool);
+    }
+
+    /** Creates a journal that never accepts an append. */
+    public static Journal off(LogEnvironment environment, Path root) {
+        return new Journal(environment, root, JournalConfig.OFF, 0, Runnable::run);
+    }
+
+    /** Starts accepting appends, unless the config turns the journal off. */
+    public void enable() {
+        enabled = config.bytes() > 0;
+    }
+
+    /** Whether a write of this size belongs in the journal. */
+    public boolean accepts(int bytes) {
+        return enabled && bytes <= Math.min(config.appendBytesMax(), config.groupBytes());
+    }
+
+    /** Begins an incarnation of a log's active segment. The name of its file must be durable. */
+    public synchronized JournaledSegment newSegment(Path directory, long baseOffset, SegmentFile file) {
+        return new JournaledSegment(++incarnations, directory, baseOffset, file);
+    }
+
+    /** Copies a write into the open group, and returns the group's commit. Null if there is no room. Does not block. */
+    public @Nullable JournalCommit append(JournaledSegment segment, SegmentWrite write) {
+        synchronized (this) {
+            if (failure != null) {
+                return null;
+            }
+            GroupBuffer group = openGroup();
+            int size = group.sizeWith(segment, write.bytes());
+            if (size <= group.capacity() && ring.admit(segment, write.file(), size, openCommit.sequence())) {
+                group.putAppend(segment, write);
+                appendedBytes += write.bytes();
+                setOpenBatches(openBatches + write.batches().size());
+                return openCommit;
+            }
+            overflowBytes += write.bytes();
+        }
+        upkeep.startIfDue();
+        return null;
+    }
+
+    private void setOpenBatches(int count) {
+        openBatches = count;
+    }
+
+    private GroupBuffer openGroup() {
+        if (open == null) {
+            open = new GroupBuffer(config.groupBytes());
+        }
+        return open;
+    }
+
+    /** The number of batches that wait for the next commit. */
+    public int openBatches() {
+        return openBatches;
+    }
+
+    /**
+     * Writes and syncs the open group, and returns the number of its batches. Afterwards the commits of all earlier
+     * appends are done. Blocks on the disk.
+     */
+    public int commit() {
+        synchronized (commitLock) {
+            GroupBuffer group;
+            JournalCommit commit;
+            JournalFile file;
+            long position;
+            int batches;
+            synchronized (this) {
+                group = open;
+                if (group == null || group.isEmpty() || failure != null) {
+                    return 0;
+                }
+                commit = openCommit;
+                batches = openBatches;
+                file = ring.fileFor(group.size());
+                position = file.reserve(group.size(), commit.sequence());
+                open = spare;
+                openCommit = new JournalCommit(commit.sequence() + 1);
+                setOpenBatches(0);
+            }
+            if (position == JournalFile.BLOCK_BYTES) {
+                upkeep.startIfDue();
+            }
+            commit.complete(write(file, position, group, commit.sequence()));
+            group.clear();
+            spare = group;
+            return batches;
+        }
+    }
+
+    private @Nullable IOException write(JournalFile file, long position, GroupBuffer group, long sequence) {
+        try {
+            file.write(position, group.seal(file.generation(), sequence));
+            return null;
+        } catch (IOException | RuntimeException | Error e) {
+            IOException failed = new IOException("cannot sync the journal file " + file.path() + ": " + e, e);
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "The journal is off until the next start: {0}. Partitions with unconfirmed records in it go offline,"
+                            + " and the others sync their segment files. Check the disk, then restart the node.",
+                    failed.getMessage());
+            rejectFurtherEntries(failed);
+            upkeep.requestCheckpoint(true);
+            return failed;
+        }
+    }
+
+    /** The caller holds {@link #commitLock}. */
+    private synchronized void rejectFurtherEntries(IOException reason) {
+        if (failure == null) {
+            failure = reason;
+            openCommit.complete(reason);
+            setOpenBatches(0);
+            ring.closeCurrentIfSpare(false);
+        }
+    }
+
+    /**
+     * Syncs the segment's file, and durably voids its entries. Call it before the file is truncated, replaced or
+     * re-created, because a replay would overwrite the newer content. Blocks on the disk if there are entries.
+     */
+    public void release(JournaledSegment segment) throws IOException {
+        if (!ring.holds(segment)) {
+            return;
+        }
+        segment.sync();
+        synchronized (commitLock) {
+            JournalCommit commit;
+            synchronized (this) {
+                commit = openCommit;
+                if (failure == null) {
+                    openGroup().putRelease(segment);
+                }
+            }
+            commit();
+            commit.requireSuccess();
+        }
+        ring.remove(segment);
+        segment.releaseFile();
+    }
+
+    /** Releases the entries of the closed log in {@code directory}. */
+    public void release(Path directory) throws IOException {
+        JournaledSegment segment = ring.segmentOf(directory);
+        if (segment != null) {
+            release(segment);
+        }
+    }
+
+    /** Releases the entries of a log whose directory is durably deleted. Its file needs no sync. */
+    public void releaseDeleted(Path directory) throws IOException {
+        JournaledSegment segment = ring.segmentOf(directory);
+        if (segment != null) {
+            segment.markDeleted();
+            release(segment);
+        }
+    }
+
+    /** Call before the segment's log closes its files. The entries stay until a checkpoint or a release. */
+    public void onLogClosed(JournaledSegment segment) {
+        ring.retainFile(segment);
+    }
+
+    /** Starts a checkpoint of all entries so far, which is cheap right after the logs were synced. Waits for a running commit. */
+    public void checkpointSoon() {
+        synchronized (commitLock) {
+            ring.closeCurrentIfSpare(true);
+        }
+        upkeep.requestCheckpoint(false);
+    }
+
+    /** The journal's state for metrics. */
+    public JournalStats stats() {
+        long checkpoints = upkeep.checkpoints();
+        synchronized (this) {
+            return new JournalStats(
+                    (long) ring.fileCount() * config.fileBytes(),
+                    ring.usedBytes(),
+                    appendedBytes,
+                    overflowBytes,
+                    checkpoints);
+        }
+    }
+
+    /**
+     * Stops the journal, syncs all segments that have entries, and deletes its files. After an exception the entries
+     * stay for the next start. Blocks on the disk.
+     */
+    public void drain() throws IOException {
+        stop();
+        for (JournaledSegment segment : ring.segments()) {
+            segment.sync();
+        }
+        for (JournalFile file : ring.fullFiles()) {
+            file.reset(JournalFile.NO_GENERATION);
+        }
+        for (JournalFile file : closeFiles()) {
+            environment.disk().deleteIfExists(file.path());
+        }
+    }
+
+    /** Stops the journal and closes its files. Its entries stay for the next start. */
+    public void close() throws IOException {
+        stop();
+        closeFiles();
+    }
+
+    private List<JournalFile> closeFiles() throws IOException {
+        List<JournalFile> files = ring.takeFiles();
+        for (JournalFile file : files) {
+            file.close();
+        }
+        for (JournaledSegment segment : ring.removeThrough(Long.MAX_VALUE)) {
+            segment.releaseFile();
+        }
+        return files;
+    }
+
+    private void stop() {
+        upkeep.stop();
+        synchronized (commitLock) {
+            rejectFurtherEntries(new IOException("the journal in " + root + " is closed"));
+        }
+    }
+}

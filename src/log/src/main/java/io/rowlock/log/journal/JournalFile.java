@@ -1,0 +1,94 @@
+package io.rowlock.log.journal;
+
+import io.rowlock.ports.Disk;
+import io.rowlock.ports.DiskFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/**
+ * One preallocated file of the journal. Its first block holds its generation, and groups follow at block boundaries. A
+ * write therefore never touches a sector with confirmed entries.
+ *
+ * <p>Only groups of the file's generation count, so a new generation empties the file. Generations are random, because
+ * old payloads remain in a recycled file, and a client must not be able to make one look like a group.
+ */
+final class JournalFile implements Closeable {
+
+    static final int BLOCK_BYTES = Disk.DIRECT_BLOCK_BYTES;
+    static final String DIRECTORY = "journal";
+    static final String SUFFIX = ".journal";
+
+    /** The generation of a file that holds nothing. */
+    static final long NO_GENERATION = 0;
+
+    private final Path path;
+    private final DiskFile file;
+    private long generation;
+    private long end;
+    private long lastSequence;
+
+    JournalFile(Disk disk, Path path) throws IOException {
+        this.path = path;
+        this.file = disk.openForDirectWrites(path);
+    }
+
+    /** Returns zeroed memory that suits direct writes. */
+    static ByteBuffer allocate(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES - 1).alignedSlice(BLOCK_BYTES);
+    }
+
+    static int roundUp(int bytes) {
+        return (bytes + BLOCK_BYTES - 1) & -BLOCK_BYTES;
+    }
+
+    /** Writes every block, so that later syncs need not update the file system's metadata. */
+    void preallocate(int bytes, ByteBuffer zeros) throws IOException {
+        for (int at = 0; at < bytes; at += zeros.capacity()) {
+            file.write(at, zeros.clear().limit(Math.min(zeros.capacity(), bytes - at)));
+        }
+    }
+
+    /** Durably empties the file. Empty older files first, because a newer one may hold the release of their entries. */
+    void reset(long newGeneration) throws IOException {
+        write(0, allocate(BLOCK_BYTES).putLong(0, newGeneration));
+        generation = newGeneration;
+        end = BLOCK_BYTES;
+    }
+
+    /** Assigns the next {@code bytes} to a group, and returns its position. */
+    long reserve(int bytes, long sequence) {
+        lastSequence = sequence;
+        end += bytes;
+        return end - bytes;
+    }
+
+    /** Writes whole blocks durably. */
+    void write(long position, ByteBuffer blocks) throws IOException {
+        file.write(position, blocks);
+        file.sync();
+    }
+
+    Path path() {
+        return path;
+    }
+
+    long generation() {
+        return generation;
+    }
+
+    /** The position of the next group. */
+    long end() {
+        return end;
+    }
+
+    long lastSequence() {
+        return lastSequence;
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,93 @@
+package io.rowlock.log.journal;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.rowlock.log.AppendOrigin;
+import io.rowlock.log.LogConfig;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.PartitionLog;
+import io.rowlock.log.SyncRequest;
+import io.rowlock.log.TopicPartition;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.file.FileHandleCache;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.ports.Disk;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.protocol.record.TimestampType;
+import io.rowlock.testkit.SimClock;
+import io.rowlock.testkit.SimRandom;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** One process on a data directory with a small journal. The journal's background tasks run when the test says so. */
+final class JournaledNode {
+
+    static final int THRESHOLD = 2_000;
+    static final int SEGMENT_BYTES = 24_000;
+    static final JournalConfig CONFIG = new JournalConfig(96 << 10, THRESHOLD);
+
+    final LogDirectory directory;
+    final Journal journal;
+    final List<Runnable> upkeep = new ArrayList<>();
+    private final SimRandom random;
+
+    JournaledNode(Disk disk, Path root, SimRandom random, int openFiles) throws IOException {
+        this.random = random;
+        directory = LogDirectory.open(
+                new LogEnvironment(disk, new SimClock(), random, new FileHandleCache(openFiles)), root);
+        journal = directory.configureJournal(CONFIG, 0, upkeep::add);
+        journal.enable();
+    }
+
+    static TopicPartition partition(int index) {
+        return new TopicPartition("orders", index);
+    }
+
+    PartitionLog open(int index) throws IOException {
+        PartitionLog log = directory.openLog(
+                partition(index),
+                new UUID(7, 8),
+                new LogConfig(SEGMENT_BYTES, Long.MAX_VALUE, 0, 4096, 1 << 20, TimestampType.CREATE_TIME),
+                ProducerStateConfig.DEFAULT);
+        log.useJournal(true);
+        return log;
+    }
+
+    /** Stages a batch of 1 record with a random value, and returns its bytes. */
+    byte[] stage(PartitionLog log, int valueBytes, int leaderEpoch) throws IOException {
+        byte[] value = new byte[valueBytes];
+        for (int i = 0; i < valueBytes; i++) {
+            value[i] = (byte) (1 + random.nextInt(255));
+        }
+        ByteBuf batch =
+                new RecordBatchBuilder(CompressionType.NONE).add(1, null, value).build();
+        try {
+            log.stage(batch, leaderEpoch, AppendOrigin.CLIENT);
+            return ByteBufUtil.getBytes(batch);
+        } finally {
+            batch.release();
+        }
+    }
+
+    void append(PartitionLog log, int valueBytes) throws IOException {
+        stage(log, valueBytes, 0);
+        log.write();
+    }
+
+    static void syncFiles(PartitionLog log) throws IOException {
+        SyncRequest request = Objects.requireNonNull(log.captureSync());
+        request.run();
+        log.completeSync(request, null);
+    }
+
+    void runUpkeep() {
+        while (!upkeep.isEmpty()) {
+            upkeep.remove(0).run();
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.log.journal;
+
+import org.jspecify.annotations.NullMarked;
