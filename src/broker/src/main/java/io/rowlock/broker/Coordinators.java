@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.group.epoch.SubscribedTopics;
 import io.rowlock.broker.group.slot.MetadataCoordinatorCluster;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.peer.PeerRequests;
@@ -49,9 +50,8 @@ final class Coordinators {
                 CoordinatorSettings.of(settings),
                 stores.groups(),
                 owners,
-                ports.clock(),
-                ports.scheduler(),
-                ports.random());
+                new GroupCoordinator.Ports(
+                        ports.clock(), ports.scheduler(), ports.random(), metadata::image, threads.readers()));
         Supplier<CompletionStage<?>> catchUp = () -> stores.metadata()
                 .changesSince(metadata.image().version())
                 .thenCompose(latest -> metadata.awaitVersion(latest.version()));
@@ -102,6 +102,9 @@ final class Coordinators {
             transactions.repair().onChange(previous, next);
             if (!delta.nodes().isEmpty()) {
                 groups.onNodesChanged();
+            }
+            if (SubscribedTopics.haveChanged(previous, delta)) {
+                groups.onTopicsChanged();
             }
         });
         transactions.repair().start();

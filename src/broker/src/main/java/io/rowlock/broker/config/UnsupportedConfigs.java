@@ -77,7 +77,7 @@ final class UnsupportedConfigs {
                 "add.partitions.to.txn.");
         each(
                 reasons,
-                "assignors run on the coordinator's thread",
+                "large assignments always run on a worker thread",
                 "group.consumer.assignor.",
                 "group.share.assignor.",
                 "group.streams.assignor.");

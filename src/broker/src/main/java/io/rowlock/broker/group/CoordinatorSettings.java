@@ -1,19 +1,22 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.group.GroupDefaults;
 import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import java.time.Duration;
 
 /**
  * The settings of the group coordinator.
  *
- * @param groups the settings that apply to each group
+ * @param groups the settings that apply to each classic group
+ * @param defaults the settings of the other group types
  * @param commitTimeout {@code offsets.commit.timeout.ms}: how long a commit, fetch or deletion waits for the store
  * @param offsetsRetention {@code offsets.retention.minutes}: how long the offsets of an empty group are retained
  * @param retentionCheckInterval {@code offsets.retention.check.interval.ms}: the interval of offset expiry
  */
 public record CoordinatorSettings(
         ClassicGroupSettings groups,
+        GroupDefaults defaults,
         Duration commitTimeout,
         Duration offsetsRetention,
         Duration retentionCheckInterval) {
@@ -27,6 +30,7 @@ public record CoordinatorSettings(
                         Duration.ofMillis(values.sessionTimeoutMinMs()),
                         Duration.ofMillis(values.sessionTimeoutMaxMs()),
                         values.sizeMax()),
+                settings.groupDefaults(),
                 Duration.ofMillis(values.commitTimeoutMs()),
                 Duration.ofMinutes(values.offsetsRetentionMinutes()),
                 Duration.ofMillis(values.retentionCheckIntervalMs()));

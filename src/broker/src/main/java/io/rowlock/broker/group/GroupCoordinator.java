@@ -1,7 +1,13 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.group.classic.ClassicGroup;
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.group.classic.ClassicProtocol;
+import io.rowlock.broker.group.model.Group;
+import io.rowlock.broker.group.model.GroupContext;
+import io.rowlock.broker.group.model.GroupEvent;
+import io.rowlock.broker.group.model.GroupException;
+import io.rowlock.broker.group.model.GroupResolver;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
@@ -12,8 +18,10 @@ import io.rowlock.broker.group.slot.SlotManager;
 import io.rowlock.broker.group.slot.SlotState;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.EpochGroupSnapshot;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.broker.group.store.TransactionalOffsets;
@@ -25,17 +33,19 @@ import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +66,22 @@ public final class GroupCoordinator {
     /** How long {@link #read} waits for the shards. */
     private static final long READ_MILLIS_MAX = 1_000;
 
+    /**
+     * The coordinator's view of its node.
+     *
+     * @param image supplies the latest metadata
+     * @param workers for computations that take too long for an owner
+     */
+    public record Ports(
+            Clock clock, Scheduler scheduler, RandomSource random, Supplier<MetadataImage> image, Executor workers) {}
+
+    /** Restores an epoch-based group of one type. */
+    @FunctionalInterface
+    public interface Restorer {
+        Group restore(EpochGroupSnapshot stored, GroupContext context);
+    }
+
+    private final Map<GroupType, Restorer> restorers = new ConcurrentHashMap<>();
     private final List<GroupShard> shards;
     private final SlotManager slotManager;
     private final int nodeId;
@@ -64,20 +90,8 @@ public final class GroupCoordinator {
 
     /** @param owners one for each shard; at least one */
     public GroupCoordinator(
-            int nodeId,
-            CoordinatorSettings settings,
-            GroupStore store,
-            List<OwnerExecutor> owners,
-            Clock clock,
-            Scheduler scheduler,
-            RandomSource random) {
-        this(
-                nodeId,
-                settings,
-                store,
-                owners,
-                new GroupShard.Ports(clock, scheduler, random),
-                OperationQueue.Limits.DEFAULT);
+            int nodeId, CoordinatorSettings settings, GroupStore store, List<OwnerExecutor> owners, Ports ports) {
+        this(nodeId, settings, store, owners, ports, OperationQueue.Limits.DEFAULT);
     }
 
     GroupCoordinator(
@@ -85,13 +99,14 @@ public final class GroupCoordinator {
             CoordinatorSettings settings,
             GroupStore store,
             List<OwnerExecutor> owners,
-            GroupShard.Ports ports,
+            Ports ports,
             OperationQueue.Limits limits) {
         List<GroupShard> parts = new ArrayList<>();
         this.nodeId = nodeId;
         slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), nodeId);
         for (int i = 0; i < owners.size(); i++) {
-            parts.add(new GroupShard(store, owners.get(i), ports, settings, limits, slotManager, i, owners.size()));
+            parts.add(new GroupShard(
+                    store, owners.get(i), ports, settings, restorers, limits, slotManager, i, owners.size()));
         }
         shards = List.copyOf(parts);
         shards.forEach(slotManager::add);
@@ -100,6 +115,16 @@ public final class GroupCoordinator {
     /** The manager of this node's slots, which other coordinators share. {@link #start} and {@link #stop} control it. */
     public SlotManager slotManager() {
         return slotManager;
+    }
+
+    /** Serves the stored groups of an epoch-based type. Call it before {@link #start}. */
+    public void register(GroupType type, Restorer restorer) {
+        restorers.put(type, restorer);
+    }
+
+    /** Notifies the groups that a topic was created or deleted, or got more partitions. */
+    public void onTopicsChanged() {
+        shards.forEach(shard -> shard.owner().execute(shard::onTopicsChanged));
     }
 
     private GroupShard shard(int slot) {
@@ -175,23 +200,50 @@ public final class GroupCoordinator {
     /**
      * Applies an event to a group. Its responses are sent once all changes of the group so far are persisted.
      *
-     * @param create whether to create the group if it does not exist
-     * @param onError receives GROUP_ID_NOT_FOUND or a coordinator error; the event is then not applied
+     * @param onError receives a coordinator error, or the exception of the resolver or the event
      */
-    public void onGroup(String groupId, boolean create, Executor host, GroupEvent event, Consumer<ErrorCode> onError) {
-        int slot = GroupSlots.of(groupId);
-        GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.onGroup(groupId, slot, create, event, onError), host);
+    public <G extends Group> void onGroup(
+            String groupId,
+            GroupResolver<G> resolver,
+            Executor host,
+            GroupEvent<G> event,
+            Consumer<GroupException> onError) {
+        dispatch(groupId, resolver, host, event, false, onError);
     }
 
     /**
-     * Like {@link #onGroup}, for an event such as a heartbeat that makes no deadline earlier and reveals no unpersisted
-     * state. Unless the event changes the group, its responses do not wait for pending writes.
+     * Applies a request of the classic protocol.
+     *
+     * @param create as in {@link ClassicProtocol#resolver}
      */
-    public void onGroupImmediately(String groupId, Executor host, GroupEvent event, Consumer<ErrorCode> onError) {
+    public void onGroup(
+            String groupId,
+            boolean create,
+            Executor host,
+            GroupEvent<ClassicProtocol> event,
+            Consumer<ErrorCode> onError) {
+        onGroup(groupId, ClassicProtocol.resolver(groupId, create), host, event, e -> onError.accept(e.error()));
+    }
+
+    /**
+     * Applies a heartbeat of the classic protocol, which reveals no unpersisted state. Its response does not wait for
+     * pending writes.
+     */
+    public void onGroupImmediately(
+            String groupId, Executor host, GroupEvent<ClassicProtocol> event, Consumer<ErrorCode> onError) {
+        dispatch(groupId, ClassicProtocol.resolver(groupId, false), host, event, true, e -> onError.accept(e.error()));
+    }
+
+    private <G extends Group> void dispatch(
+            String groupId,
+            GroupResolver<G> resolver,
+            Executor host,
+            GroupEvent<G> event,
+            boolean immediately,
+            Consumer<GroupException> onError) {
         int slot = GroupSlots.of(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.onGroupImmediately(groupId, slot, event, onError), host);
+        shard.owner().execute(() -> shard.onGroup(groupId, slot, resolver, event, immediately, onError), host);
     }
 
     /** Describes the persisted state of a group. Fails with GROUP_ID_NOT_FOUND or a coordinator error. */
@@ -227,13 +279,13 @@ public final class GroupCoordinator {
                 shards.stream().mapToLong(GroupShard::rebalances).sum());
         CompletableFuture<GroupListResult> listed = new CompletableFuture<>();
         list(Runnable::run, listed::complete);
-        Map<ClassicGroupState, Integer> phases = new EnumMap<>(ClassicGroupState.class);
+        Map<String, Integer> phases = new HashMap<>();
         listed.completeOnTimeout(new GroupListResult(ErrorCode.NONE, List.of()), READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .join()
                 .groups()
-                .forEach(group -> phases.merge(group.phase(), 1, Integer::sum));
+                .forEach(group -> phases.merge(group.state(), 1, Integer::sum));
         for (ClassicGroupState phase : ClassicGroupState.values()) {
-            sink.value(BrokerMetrics.GROUPS, phases.getOrDefault(phase, 0), phase.displayName());
+            sink.value(BrokerMetrics.GROUPS, phases.getOrDefault(phase.displayName(), 0), phase.displayName());
         }
     }
 
@@ -255,7 +307,7 @@ public final class GroupCoordinator {
      *
      * @param claim the sender of the commit
      * @param offsets all belong to that group
-     * @param callback receives NONE once the offsets are persisted, an error of {@link ClassicGroup#checkCommit}, or
+     * @param callback receives NONE once the offsets are persisted, an error of {@link Group#checkCommit}, or
      *     GROUP_ID_NOT_FOUND for a member of an unknown group. After a coordinator error the offsets may still be
      *     persisted.
      */
@@ -286,10 +338,11 @@ public final class GroupCoordinator {
     }
 
     /** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
-    public void fetch(CommittedOffsetQuery query, Executor host, Consumer<OffsetFetchResult> callback) {
+    public void fetch(
+            CommittedOffsetQuery query, MemberClaim claim, Executor host, Consumer<OffsetFetchResult> callback) {
         int slot = GroupSlots.of(query.groupId());
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.fetch(query, slot, callback), host);
+        shard.owner().execute(() -> shard.fetch(query, claim, slot, callback), host);
     }
 
     /** Deletes committed offsets, except those of topics that the group's members subscribe to. */

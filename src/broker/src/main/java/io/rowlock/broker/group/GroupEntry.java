@@ -1,19 +1,27 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.group.classic.ClassicGroup;
-import io.rowlock.broker.group.store.ClassicGroupState;
+import io.rowlock.broker.group.model.Group;
+import io.rowlock.broker.group.store.EpochGroupSnapshot;
+import io.rowlock.broker.group.store.EpochGroupWrite;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupWrite;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.ports.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** A loaded group with its persisted snapshot, its pending write and its timer. Confined to the owner. */
 final class GroupEntry {
 
-    private final ClassicGroup group;
+    private Group group;
     /** The last persisted state, or null if the store does not have the group. */
-    private @Nullable GroupSnapshot persisted;
+    private @Nullable StoredGroup persisted;
     /** The group as it was before it was deleted. */
-    private @Nullable GroupSnapshot beforeDeletion;
+    private @Nullable StoredGroup beforeDeletion;
+
+    /** The state after the last write that was sent, which the next write builds on. */
+    private @Nullable StoredGroup lastSent;
+    /** The last write that was sent, if it must be repeated. */
+    private @Nullable GroupWrite unconfirmed;
 
     private @Nullable GroupWriteOperation pendingWrite;
 
@@ -24,9 +32,10 @@ final class GroupEntry {
     /** The generation that {@link #pollNewGeneration} saw last. */
     private int generation;
 
-    GroupEntry(ClassicGroup group, @Nullable GroupSnapshot persisted) {
+    GroupEntry(Group group, @Nullable StoredGroup persisted) {
         this.group = group;
         this.persisted = persisted;
+        this.lastSent = persisted;
         this.generation = group.generation();
     }
 
@@ -34,12 +43,18 @@ final class GroupEntry {
         return group.groupId();
     }
 
-    ClassicGroup group() {
+    Group group() {
         return group;
     }
 
+    /** Converts the group to another type. */
+    void replace(Group successor) {
+        group = successor;
+        generation = successor.generation();
+    }
+
     /** Returns the state to persist now. */
-    GroupSnapshot snapshot() {
+    StoredGroup snapshot() {
         return beforeDeletion == null ? group.snapshot() : beforeDeletion;
     }
 
@@ -48,23 +63,23 @@ final class GroupEntry {
      * Returns null if the group was never persisted.
      */
     @Nullable
-    GroupSnapshot visibleSnapshot() {
+    StoredGroup visibleSnapshot() {
         return pendingWrite == null && persisted != null ? group.snapshot() : persisted;
     }
 
     /** Returns the summary of {@link #visibleSnapshot}. */
     GroupListResult.@Nullable Entry listing() {
-        GroupSnapshot before = persisted;
+        StoredGroup before = persisted;
         if (before == null) {
             return null;
         }
         return pendingWrite == null
-                ? new GroupListResult.Entry(groupId(), group.phase(), group.protocolType())
+                ? new GroupListResult.Entry(groupId(), group.type(), group.stateName(), group.protocolType())
                 : GroupListResult.Entry.of(before);
     }
 
     /** Records the deletion of the empty group. A pending write still persists {@code before}. */
-    void markDeleted(GroupSnapshot before) {
+    void markDeleted(StoredGroup before) {
         beforeDeletion = before;
     }
 
@@ -80,7 +95,22 @@ final class GroupEntry {
         pendingWrite = write;
     }
 
-    void persisted(GroupWriteOperation write, GroupSnapshot snapshot) {
+    /** Returns the write that stores {@code snapshot}, given all writes that were sent before. */
+    GroupWrite nextWrite(StoredGroup snapshot) {
+        GroupWrite write = snapshot instanceof EpochGroupSnapshot epochBased
+                ? EpochGroupWrite.between(lastSent, epochBased, unconfirmed)
+                : (GroupSnapshot) snapshot;
+        lastSent = snapshot;
+        unconfirmed = null;
+        return write;
+    }
+
+    /** Records that the store may not have applied the last write. */
+    void markUnconfirmed(GroupWrite write) {
+        unconfirmed = write;
+    }
+
+    void persisted(GroupWriteOperation write, StoredGroup snapshot) {
         persisted = snapshot;
         clearWrite(write);
     }
@@ -125,10 +155,7 @@ final class GroupEntry {
 
     /** Whether the group is empty and unpersisted, with no pending write and no deadline. */
     boolean isUnused() {
-        return persisted == null
-                && pendingWrite == null
-                && group.phase() == ClassicGroupState.EMPTY
-                && group.nextDueNanos() == Long.MAX_VALUE;
+        return persisted == null && pendingWrite == null && group.isEmpty() && group.nextDueNanos() == Long.MAX_VALUE;
     }
 
     // Timer

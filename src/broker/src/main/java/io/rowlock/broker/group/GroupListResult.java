@@ -1,7 +1,7 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.group.store.ClassicGroupState;
-import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupType;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +17,16 @@ public record GroupListResult(ErrorCode error, List<Entry> groups) {
     /**
      * The summary of one group.
      *
-     * @param protocolType as in {@link GroupSnapshot}
+     * @param protocolType as in {@link StoredGroup}
      */
     public record Entry(
             String groupId,
-            ClassicGroupState phase,
+            GroupType type,
+            String state,
             @Nullable String protocolType) {
 
-        static Entry of(GroupSnapshot group) {
-            return new Entry(group.groupId(), group.phase(), group.protocolType());
+        static Entry of(StoredGroup group) {
+            return new Entry(group.groupId(), group.type(), group.stateName(), group.protocolType());
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.queue.StoreOperation;
-import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** Loads a group again. It is queued in order with the group's other operations, so it sees their results. */
 final class GroupReloadOperation extends StoreOperation {
 
-    private final Consumer<@Nullable GroupSnapshot> loaded;
+    private final Consumer<@Nullable StoredGroup> loaded;
     private final Runnable notLoaded;
     /** Written when the store completes, before the owner reads it. */
-    private @Nullable GroupSnapshot result;
+    private @Nullable StoredGroup result;
 
     /**
      * @param loaded receives the persisted group, or null if the store does not have it
      * @param notLoaded runs if the load fails
      */
-    GroupReloadOperation(String groupId, int slot, Consumer<@Nullable GroupSnapshot> loaded, Runnable notLoaded) {
+    GroupReloadOperation(String groupId, int slot, Consumer<@Nullable StoredGroup> loaded, Runnable notLoaded) {
         super(groupId, slot, NO_DEADLINE);
         this.loaded = loaded;
         this.notLoaded = notLoaded;
@@ -45,8 +45,8 @@ final class GroupReloadOperation extends StoreOperation {
     protected CompletionStage<Set<Integer>> send(
             GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
         return store.loadGroups(held.keySet()).thenApply(groups -> {
-            Map<String, GroupSnapshot> byId =
-                    groups.stream().collect(Collectors.toMap(GroupSnapshot::groupId, Function.identity()));
+            Map<String, StoredGroup> byId =
+                    groups.stream().collect(Collectors.toMap(StoredGroup::groupId, Function.identity()));
             all(GroupReloadOperation.class, batch).forEach(reload -> reload.result = byId.get(reload.key()));
             return Set.of();
         });

@@ -1,6 +1,10 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.model.Group;
+import io.rowlock.broker.group.model.GroupEvent;
+import io.rowlock.broker.group.model.GroupException;
+import io.rowlock.broker.group.model.GroupResolver;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
@@ -10,16 +14,16 @@ import io.rowlock.broker.group.slot.CoordinatorShard;
 import io.rowlock.broker.group.slot.SlotManager;
 import io.rowlock.broker.group.slot.SlotState;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.group.store.OffsetCommit;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.broker.group.store.TransactionalOffsets;
-import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
-import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -29,15 +33,12 @@ import org.jspecify.annotations.Nullable;
  * A fixed subset of the slots, whose groups one owner loads and serves. Confined to that owner, except for the methods
  * marked thread-safe.
  */
-final class GroupShard extends CoordinatorShard<GroupSnapshot> {
+final class GroupShard extends CoordinatorShard<StoredGroup> {
 
     private static final System.Logger LOG = System.getLogger(GroupCoordinator.class.getName());
 
-    /** A shard's sources of time and randomness. */
-    record Ports(Clock clock, Scheduler scheduler, RandomSource random) {}
-
     private final GroupStore store;
-    private final Ports ports;
+    private final GroupCoordinator.Ports ports;
     private final CoordinatorSettings settings;
     private final OperationQueue queue;
     private final GroupTable groups;
@@ -53,8 +54,9 @@ final class GroupShard extends CoordinatorShard<GroupSnapshot> {
     GroupShard(
             GroupStore store,
             OwnerExecutor owner,
-            Ports ports,
+            GroupCoordinator.Ports ports,
             CoordinatorSettings settings,
+            Map<GroupType, GroupCoordinator.Restorer> restorers,
             OperationQueue.Limits limits,
             SlotManager manager,
             int index,
@@ -64,7 +66,7 @@ final class GroupShard extends CoordinatorShard<GroupSnapshot> {
         this.ports = ports;
         this.settings = settings;
         this.queue = new OperationQueue(store, owner, ports.clock(), ports.scheduler(), this, limits);
-        this.groups = new GroupTable(owner, ports, settings.groups(), queue);
+        this.groups = new GroupTable(owner, ports, settings, restorers, queue);
         this.pendingReload = new GroupsPendingReload(groups, queue, this::serves);
         this.groups.setReloader(pendingReload::add);
         this.offsets = new ShardRequests(owner, ports, settings.commitTimeout(), groups, queue, pendingReload);
@@ -91,57 +93,45 @@ final class GroupShard extends CoordinatorShard<GroupSnapshot> {
         return stopping == null && slots.state(slot) == SlotState.HELD;
     }
 
-    void onGroup(String groupId, int slot, boolean create, GroupEvent event, Consumer<ErrorCode> onError) {
-        if (!groups.canDeferResponse(groupId) && checkAvailable(groupId, slot) == ErrorCode.NONE) {
-            onError.accept(OperationQueue.TRY_AGAIN);
+    /** See {@link GroupTable#handle}. */
+    <G extends Group> void onGroup(
+            String groupId,
+            int slot,
+            GroupResolver<G> resolver,
+            GroupEvent<? super G> event,
+            boolean immediately,
+            Consumer<GroupException> onError) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection == ErrorCode.NONE && !immediately && !groups.canDeferResponse(groupId)) {
+            rejection = OperationQueue.TRY_AGAIN;
+        }
+        if (rejection != ErrorCode.NONE) {
+            onError.accept(new GroupException(rejection));
             return;
         }
-        GroupEntry entry = find(groupId, slot, create, onError);
-        if (entry != null) {
-            runGuarded(entry, () -> groups.handle(entry, event), onError);
-        }
-    }
-
-    void onGroupImmediately(String groupId, int slot, GroupEvent event, Consumer<ErrorCode> onError) {
-        GroupEntry entry = find(groupId, slot, false, onError);
-        if (entry != null) {
-            runGuarded(entry, () -> groups.handleImmediately(entry, event), onError);
-        }
-    }
-
-    private @Nullable GroupEntry find(String groupId, int slot, boolean create, Consumer<ErrorCode> onError) {
-        ErrorCode rejection = checkAvailable(groupId, slot);
-        if (rejection != ErrorCode.NONE) {
-            onError.accept(rejection);
-            return null;
-        }
-        if (create && !groups.hasRoomFor(groupId)) {
-            onError.accept(OperationQueue.TRY_AGAIN);
-            return null;
-        }
-        GroupEntry entry = create ? groups.findOrCreateForClient(groupId) : groups.find(groupId);
-        if (entry == null) {
-            onError.accept(ErrorCode.GROUP_ID_NOT_FOUND);
-        }
-        return entry;
-    }
-
-    private static void runGuarded(GroupEntry entry, Runnable task, Consumer<ErrorCode> onError) {
         try {
-            task.run();
+            groups.handle(groupId, resolver, event, immediately);
+        } catch (GroupException e) {
+            onError.accept(e);
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Failed to handle a request for group " + entry.groupId() + ". This is a bug; please report it.",
+                    "Failed to handle a request for group " + groupId + ". This is a bug; please report it.",
                     e);
-            onError.accept(ErrorCode.UNKNOWN_SERVER_ERROR);
+            onError.accept(new GroupException(ErrorCode.UNKNOWN_SERVER_ERROR));
+        }
+    }
+
+    void onTopicsChanged() {
+        if (stopping == null) {
+            groups.onTopicsChanged();
         }
     }
 
     void describe(String groupId, int slot, Consumer<DescribeGroupResult> callback) {
         ErrorCode rejection = checkAvailable(groupId, slot);
         GroupEntry entry = rejection == ErrorCode.NONE ? groups.find(groupId) : null;
-        GroupSnapshot published = entry == null ? null : entry.visibleSnapshot();
+        StoredGroup published = entry == null ? null : entry.visibleSnapshot();
         if (published != null) {
             callback.accept(new DescribeGroupResult(ErrorCode.NONE, published));
         } else {
@@ -187,10 +177,10 @@ final class GroupShard extends CoordinatorShard<GroupSnapshot> {
         }
     }
 
-    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
+    void fetch(CommittedOffsetQuery query, MemberClaim claim, int slot, Consumer<OffsetFetchResult> callback) {
         ErrorCode rejection = checkAvailable(query.groupId(), slot);
         if (rejection == ErrorCode.NONE) {
-            offsets.fetch(query, slot, callback);
+            offsets.fetch(query, claim, slot, callback);
         } else {
             callback.accept(OffsetFetchResult.failure(rejection));
         }
@@ -222,17 +212,17 @@ final class GroupShard extends CoordinatorShard<GroupSnapshot> {
     }
 
     @Override
-    protected CompletionStage<List<GroupSnapshot>> read(Set<Integer> toLoad) {
+    protected CompletionStage<List<StoredGroup>> read(Set<Integer> toLoad) {
         return store.loadGroups(toLoad);
     }
 
     @Override
-    protected String keyOf(GroupSnapshot group) {
+    protected String keyOf(StoredGroup group) {
         return group.groupId();
     }
 
     @Override
-    protected void restore(GroupSnapshot group) {
+    protected void restore(StoredGroup group) {
         pendingReload.restore(group);
     }
 

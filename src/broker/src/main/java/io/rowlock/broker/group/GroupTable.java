@@ -1,12 +1,17 @@
 package io.rowlock.broker.group;
 
-import io.rowlock.broker.group.classic.ClassicGroup;
-import io.rowlock.broker.group.classic.ClassicGroupSettings;
+import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.Group;
+import io.rowlock.broker.group.model.GroupEvent;
+import io.rowlock.broker.group.model.GroupException;
+import io.rowlock.broker.group.model.GroupResolver;
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupType;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
@@ -38,8 +43,8 @@ final class GroupTable implements GroupWriteOperation.Listener {
     private static final Duration PRUNE_INTERVAL = Duration.ofSeconds(1);
 
     private final OwnerExecutor owner;
-    private final GroupShard.Ports ports;
-    private final ClassicGroupSettings settings;
+    private final GroupCoordinator.Ports ports;
+    private final ShardContext context;
     private final OperationQueue queue;
     private final Map<String, GroupEntry> groups = new HashMap<>();
     /** The groups created for clients. Some may have been persisted since the last scan. */
@@ -50,10 +55,15 @@ final class GroupTable implements GroupWriteOperation.Listener {
     private final DeferredResponseQuota responses = new DeferredResponseQuota();
     private Consumer<String> reload = groupId -> {};
 
-    GroupTable(OwnerExecutor owner, GroupShard.Ports ports, ClassicGroupSettings settings, OperationQueue queue) {
+    GroupTable(
+            OwnerExecutor owner,
+            GroupCoordinator.Ports ports,
+            CoordinatorSettings settings,
+            Map<GroupType, GroupCoordinator.Restorer> restorers,
+            OperationQueue queue) {
         this.owner = owner;
         this.ports = ports;
-        this.settings = settings;
+        this.context = new ShardContext(owner, ports, settings, restorers, this);
         this.queue = queue;
         this.lastPruneNanos = now() - PRUNE_INTERVAL.toNanos();
     }
@@ -63,23 +73,9 @@ final class GroupTable implements GroupWriteOperation.Listener {
         return groups.get(groupId);
     }
 
-    private GroupEntry findOrCreate(String groupId) {
-        return groups.computeIfAbsent(
-                groupId, id -> new GroupEntry(new ClassicGroup(id, settings, ports.random()), null));
-    }
-
-    /** Finds or creates a group for a client that may never return. Check {@link #hasRoomFor} first. */
-    GroupEntry findOrCreateForClient(String groupId) {
-        GroupEntry entry = findOrCreate(groupId);
-        if (!entry.isPersisted()) {
-            unpersisted.add(entry);
-        }
-        return entry;
-    }
-
-    /** Whether the group exists, or the limit allows another unpersisted group. */
-    boolean hasRoomFor(String groupId) {
-        return unpersisted.size() < UNPERSISTED_MAX || groups.containsKey(groupId) || pruneUnpersisted();
+    /** Whether the limit allows another unpersisted group. */
+    private boolean hasRoom() {
+        return unpersisted.size() < UNPERSISTED_MAX || pruneUnpersisted();
     }
 
     private boolean pruneUnpersisted() {
@@ -91,16 +87,17 @@ final class GroupTable implements GroupWriteOperation.Listener {
         return unpersisted.size() < UNPERSISTED_MAX;
     }
 
-    void restore(GroupSnapshot snapshot) {
+    void restore(StoredGroup snapshot) {
         long now = now();
-        GroupEntry entry = new GroupEntry(ClassicGroup.restore(snapshot, settings, ports.random(), now), snapshot);
+        GroupEntry entry = new GroupEntry(context.restore(snapshot), snapshot);
         groups.put(snapshot.groupId(), entry);
         updateTimerOrDrop(entry, now);
     }
 
     /** Records that the store has the group. Creates an empty one if it is not loaded. */
     void markPersisted(String groupId) {
-        findOrCreate(groupId).markPersisted();
+        groups.computeIfAbsent(groupId, id -> new GroupEntry(context.classicGroup(GroupSnapshot.empty(id)), null))
+                .markPersisted();
     }
 
     /** Sets the task that reloads a group after a failed write. Call it before the first event. */
@@ -125,30 +122,66 @@ final class GroupTable implements GroupWriteOperation.Listener {
         return listed;
     }
 
-    /** Applies an event. Its responses are sent once all changes of the group so far are persisted. */
-    void handle(GroupEntry entry, GroupEvent event) {
+    /**
+     * Applies a client's request. Its responses are sent once all changes of the group so far are persisted.
+     *
+     * @param immediately whether the responses skip that wait if the request itself changes nothing
+     * @throws GroupException if the request is rejected
+     */
+    <G extends Group> void handle(
+            String groupId, GroupResolver<G> resolver, GroupEvent<? super G> event, boolean immediately) {
+        GroupEntry entry = groups.get(groupId);
+        G group = resolver.resolve(entry == null ? null : entry.group(), context);
+        if (entry == null && !hasRoom()) {
+            throw new GroupException(OperationQueue.TRY_AGAIN);
+        }
         long now = now();
-        Effects effects = event.on(entry.group(), now);
-        applyEffects(entry, effects, now);
-        updateTimerOrDrop(entry, now);
+        GroupEntry target = entry == null ? new GroupEntry(group, null) : entry;
+        Effects effects = event.on(group, now);
+        if (entry == null) {
+            groups.put(groupId, target);
+            unpersisted.add(target);
+        } else if (entry.group() != group) {
+            effects = convert(entry, group, effects, now);
+        }
+        if (immediately && !effects.write()) {
+            DeferredResponse.sendAll(effects.responses(), now);
+        } else {
+            applyEffects(target, effects, now);
+        }
+        updateTimerOrDrop(target, now);
     }
 
-    /** Like {@link #handle}, for an event that makes no deadline earlier. Responds at once unless the group changes. */
-    void handleImmediately(GroupEntry entry, GroupEvent event) {
-        long now = now();
-        Effects effects = event.on(entry.group(), now);
-        if (effects.write()) {
-            applyEffects(entry, effects, now);
-            updateTimerOrDrop(entry, now);
-        } else {
-            DeferredResponse.sendAll(effects.responses(), now);
+    /** Applies an event that no client waits for, unless the group has been unloaded or replaced. */
+    <G extends Group> void handleIfLoaded(G group, GroupEvent<G> event) {
+        GroupEntry entry = groups.get(group.groupId());
+        if (entry != null && entry.group() == group) {
+            StoreCalls.runCallback(() -> handle(group.groupId(), (existing, unused) -> group, event, false));
         }
     }
 
-    private void applyEffects(GroupEntry entry, Effects effects, long now) {
+    void onTopicsChanged() {
+        groups.values().stream()
+                .map(GroupEntry::group)
+                .filter(group -> group.type() != GroupType.CLASSIC)
+                .toList()
+                .forEach(group -> handleIfLoaded(group, Group::onTopicsChanged));
+    }
+
+    /** Replaces the group with one of another type. Requests that wait in the old group make their members rejoin. */
+    private static Effects convert(GroupEntry entry, Group successor, Effects effects, long now) {
+        Group old = entry.group();
+        entry.replace(successor);
+        DeferredResponse.sendAll(old.unload(ErrorCode.REBALANCE_IN_PROGRESS).responses(), now);
+        return new Effects(true, effects.responses());
+    }
+
+    private void applyEffects(GroupEntry entry, Effects ofEvent, long now) {
         if (entry.pollNewGeneration()) {
             rebalances.increment();
         }
+        Group successor = ofEvent.write() ? entry.group().successor(now) : null;
+        Effects effects = successor == null ? ofEvent : convert(entry, successor, ofEvent, now);
         GroupWriteOperation write = entry.pendingWrite();
         if (effects.write() && (write == null || write.isSent())) {
             write = new GroupWriteOperation(entry, GroupSlots.of(entry.groupId()), this);
@@ -168,7 +201,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
         List<DeferredResponse> atOnce = new ArrayList<>();
         List<DeferredResponse> later = new ArrayList<>();
         for (DeferredResponse response : pending) {
-            (write == null || response.isRejection() ? atOnce : later).add(response);
+            (write != null && response.awaitsPendingWrite() ? later : atOnce).add(response);
         }
         if (write != null) {
             await(write, later);

@@ -2,8 +2,9 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.queue.StoreOperation;
-import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupWrite;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,10 +33,13 @@ final class GroupWriteOperation extends StoreOperation {
         void onWriteFailed(GroupEntry entry);
     }
 
+    /** A state of the group, and the write that stores it. */
+    private record Sent(GroupEntry entry, StoredGroup snapshot, GroupWrite write) {}
+
     private final GroupEntry entry;
     private final Listener listener;
     private final Map<Object, DeferredResponse> responses = new LinkedHashMap<>();
-    private @Nullable GroupSnapshot sent;
+    private @Nullable Sent sent;
 
     GroupWriteOperation(GroupEntry entry, int slot, Listener listener) {
         super(entry.groupId(), slot, NO_DEADLINE);
@@ -70,6 +74,9 @@ final class GroupWriteOperation extends StoreOperation {
 
     @Override
     public void onRetry() {
+        if (sent != null) {
+            entry.markUnconfirmed(sent.write());
+        }
         sent = null;
     }
 
@@ -97,20 +104,24 @@ final class GroupWriteOperation extends StoreOperation {
     @Override
     protected CompletionStage<Set<Integer>> send(
             GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
-        Map<String, GroupSnapshot> latest = new LinkedHashMap<>();
+        Map<String, Sent> latest = new LinkedHashMap<>();
         for (GroupWriteOperation write : all(GroupWriteOperation.class, batch)) {
-            GroupSnapshot snapshot = write.entry.snapshot();
-            // The last write wins. An earlier one may belong to a deleted group with the same id.
-            latest.put(write.key(), snapshot);
-            write.sent = snapshot;
+            Sent next = latest.get(write.key());
+            // The last entry wins. An earlier one belongs to a deleted group with the same id.
+            if (next == null || next.entry() != write.entry) {
+                StoredGroup snapshot = write.entry.snapshot();
+                next = new Sent(write.entry, snapshot, write.entry.nextWrite(snapshot));
+                latest.put(write.key(), next);
+            }
+            write.sent = next;
         }
-        return store.writeGroups(held, List.copyOf(latest.values()));
+        return store.writeGroups(held, latest.values().stream().map(Sent::write).toList());
     }
 
     @Override
     public void complete(long nowNanos) {
         if (sent != null) {
-            entry.persisted(this, sent);
+            entry.persisted(this, sent.snapshot());
         }
         listener.onResponsesReleased(key(), responses.size());
         DeferredResponse.sendAll(responses.values(), nowNanos);

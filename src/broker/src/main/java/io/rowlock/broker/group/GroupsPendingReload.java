@@ -2,7 +2,7 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.store.GroupSlots;
-import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.protocol.ErrorCode;
 import java.util.HashSet;
 import java.util.Set;
@@ -52,13 +52,13 @@ final class GroupsPendingReload {
     }
 
     /** Restores a group whose persisted state did not change, unless it was re-created meanwhile. */
-    void restoreUnchanged(GroupSnapshot before) {
+    void restoreUnchanged(StoredGroup before) {
         if (served.test(GroupSlots.of(before.groupId())) && groups.find(before.groupId()) == null) {
             restore(before);
         }
     }
 
-    private void onReloaded(String groupId, @Nullable GroupSnapshot found) {
+    private void onReloaded(String groupId, @Nullable StoredGroup found) {
         boolean restored = pending.remove(groupId);
         if (found != null && restored) {
             restore(found);
@@ -68,7 +68,7 @@ final class GroupsPendingReload {
     }
 
     /** Restores a group. If that fails, the group starts empty and other groups are not affected. */
-    void restore(GroupSnapshot snapshot) {
+    void restore(StoredGroup snapshot) {
         try {
             groups.restore(snapshot);
         } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.cluster.store.UnknownOutcomes;
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitOperation;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.offsets.OffsetDeleteOperation;
@@ -13,9 +13,9 @@ import io.rowlock.broker.group.offsets.TopicOffsetKeys;
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardRequests {
 
     private final OwnerExecutor owner;
-    private final GroupShard.Ports ports;
+    private final GroupCoordinator.Ports ports;
     private final Duration timeout;
     private final GroupTable groups;
     private final OperationQueue queue;
@@ -46,7 +46,7 @@ final class ShardRequests {
 
     ShardRequests(
             OwnerExecutor owner,
-            GroupShard.Ports ports,
+            GroupCoordinator.Ports ports,
             Duration timeout,
             GroupTable groups,
             OperationQueue queue,
@@ -68,7 +68,7 @@ final class ShardRequests {
             Consumer<OffsetCommitResult> callback) {
         long now = groups.now();
         GroupEntry entry = groups.find(groupId);
-        ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkCommit(claim, now);
+        ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkCommit(claim, offsets, now);
         if (error != ErrorCode.NONE) {
             callback.accept(OffsetCommitResult.failure(error));
             return;
@@ -88,7 +88,9 @@ final class ShardRequests {
             TransactionalOffsets offsets,
             Consumer<OffsetCommitResult> callback) {
         GroupEntry entry = groups.find(groupId);
-        ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkTransactionalCommit(claim);
+        ErrorCode error = entry == null
+                ? checkNonMember(claim)
+                : entry.group().checkTransactionalCommit(claim, offsets.offsets());
         if (error != ErrorCode.NONE) {
             callback.accept(OffsetCommitResult.failure(error));
             return;
@@ -105,7 +107,13 @@ final class ShardRequests {
         return claim.generation() < 0 ? ErrorCode.NONE : ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
-    void fetch(CommittedOffsetQuery query, int slot, Consumer<OffsetFetchResult> callback) {
+    void fetch(CommittedOffsetQuery query, MemberClaim claim, int slot, Consumer<OffsetFetchResult> callback) {
+        GroupEntry entry = groups.find(query.groupId());
+        ErrorCode error = entry == null ? ErrorCode.NONE : entry.group().checkFetch(claim);
+        if (error != ErrorCode.NONE) {
+            callback.accept(OffsetFetchResult.failure(error));
+            return;
+        }
         offer(new OffsetFetchOperation(slot, deadline(), query, result -> {
             if (!result.offsets().isEmpty() && groups.find(query.groupId()) == null) {
                 // rowlock.consume stores positions without the coordinator.
@@ -153,7 +161,7 @@ final class ShardRequests {
             callback.accept(earlier == null ? ErrorCode.GROUP_ID_NOT_FOUND : earlier);
             return;
         }
-        GroupSnapshot before = entry.group().snapshot();
+        StoredGroup before = entry.group().snapshot();
         ErrorCode error = entry.group().delete();
         if (error != ErrorCode.NONE) {
             callback.accept(error);
@@ -170,7 +178,7 @@ final class ShardRequests {
      * @param persisted whether the store had the group
      * @param accepted how many operations were accepted before the deletion
      */
-    private GroupDeleteOperation.Outcome outcome(GroupSnapshot before, boolean persisted, long accepted) {
+    private GroupDeleteOperation.Outcome outcome(StoredGroup before, boolean persisted, long accepted) {
         String groupId = before.groupId();
         return new GroupDeleteOperation.Outcome() {
             @Override

@@ -7,16 +7,17 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
 import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import io.rowlock.broker.group.classic.JoinCommand;
 import io.rowlock.broker.group.classic.JoinResult;
 import io.rowlock.broker.group.classic.LeaveResult;
 import io.rowlock.broker.group.classic.LeavingMember;
-import io.rowlock.broker.group.classic.MemberClaim;
 import io.rowlock.broker.group.classic.SyncCommand;
 import io.rowlock.broker.group.classic.SyncResult;
 import io.rowlock.broker.group.classic.TestMember;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
 import io.rowlock.broker.group.offsets.TopicOffsetKeys;
@@ -67,6 +68,7 @@ final class CoordinatorFixture {
     /** Members join at once. */
     private static final CoordinatorSettings SETTINGS = new CoordinatorSettings(
             new ClassicGroupSettings(Duration.ZERO, Duration.ofSeconds(6), Duration.ofMinutes(30), Integer.MAX_VALUE),
+            BrokerSettings.DEFAULTS.groupDefaults(),
             COMMIT_TIMEOUT,
             RETENTION,
             EXPIRY_INTERVAL);
@@ -200,7 +202,8 @@ final class CoordinatorFixture {
                 SETTINGS,
                 store,
                 List.<OwnerExecutor>copyOf(fresh),
-                new GroupShard.Ports(new BreakableClock(), scheduler, random),
+                new GroupCoordinator.Ports(
+                        new BreakableClock(), scheduler, random, () -> MetadataImage.EMPTY, Runnable::run),
                 limits);
         beforeStart.accept(started, List.copyOf(fresh));
         running = started;
@@ -342,7 +345,7 @@ final class CoordinatorFixture {
 
     Reply<OffsetFetchResult> fetch(String group) {
         Reply<OffsetFetchResult> reply = new Reply<>();
-        coordinator().fetch(new CommittedOffsetQuery(group, Set.of(TOPIC)), Runnable::run, reply);
+        coordinator().fetch(new CommittedOffsetQuery(group, Set.of(TOPIC)), STRANGER, Runnable::run, reply);
         return reply;
     }
 
@@ -471,7 +474,9 @@ final class CoordinatorFixture {
     /** Reads the store directly, without faults. */
     List<GroupSnapshot> kept() {
         Set<Integer> all = IntStream.range(0, GroupSlots.COUNT).boxed().collect(Collectors.toSet());
-        return kept.loadGroups(all).toCompletableFuture().join();
+        return kept.loadGroups(all).toCompletableFuture().join().stream()
+                .map(GroupSnapshot.class::cast)
+                .toList();
     }
 
     /** Reads an offset from the store directly, without faults. Returns -1 if there is none. */

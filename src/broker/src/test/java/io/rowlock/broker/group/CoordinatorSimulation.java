@@ -3,7 +3,7 @@ package io.rowlock.broker.group;
 import io.rowlock.broker.group.FaultyGroupStore.Line;
 import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
 import io.rowlock.broker.group.classic.JoinResult;
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.slot.SlotBalancer;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.SlotHolder;

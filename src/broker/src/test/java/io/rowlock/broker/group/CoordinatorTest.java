@@ -7,17 +7,17 @@ import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
 import io.rowlock.broker.group.classic.ClassicMember;
 import io.rowlock.broker.group.classic.JoinCommand;
 import io.rowlock.broker.group.classic.JoinResult;
-import io.rowlock.broker.group.classic.MemberClaim;
 import io.rowlock.broker.group.classic.SyncResult;
 import io.rowlock.broker.group.classic.TestMember;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitOperation;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchOperation;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
 import io.rowlock.broker.group.queue.OperationQueue;
-import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,8 +145,8 @@ class CoordinatorTest {
         fixture.elapse(Duration.ofSeconds(11));
         assertThat(fixture.describe("g").get().group())
                 .isNotNull()
-                .extracting(GroupSnapshot::phase)
-                .isEqualTo(ClassicGroupState.EMPTY);
+                .extracting(StoredGroup::stateName)
+                .isEqualTo("Empty");
     }
 
     @Test
@@ -356,7 +356,12 @@ class CoordinatorTest {
                 .start();
         small.store.asked.clear();
         for (String group : List.of("a", "b", "c")) {
-            small.coordinator().fetch(new CommittedOffsetQuery(group, null), Runnable::run, found -> {});
+            small.coordinator()
+                    .fetch(
+                            new CommittedOffsetQuery(group, null),
+                            CoordinatorFixture.STRANGER,
+                            Runnable::run,
+                            found -> {});
         }
         small.run();
         return List.copyOf(small.store.asked);

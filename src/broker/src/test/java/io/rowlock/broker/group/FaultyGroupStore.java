@@ -7,6 +7,7 @@ import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupWrite;
 import io.rowlock.broker.group.store.InterceptedShareStateStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
@@ -14,6 +15,7 @@ import io.rowlock.broker.group.store.RestoredTransaction;
 import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionalOffsets;
@@ -195,7 +197,7 @@ final class FaultyGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<List<GroupSnapshot>> loadGroups(Set<Integer> slots) {
+    public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> slots) {
         if (loadThrows) {
             throw new IllegalStateException("load");
         }
@@ -203,17 +205,21 @@ final class FaultyGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> groups) {
-        if (groups.stream().anyMatch(poisonedGroup)) {
+    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups) {
+        if (classic(groups).anyMatch(poisonedGroup)) {
             asked.add("poisoned group");
             return CompletableFuture.failedFuture(new IllegalStateException("poisoned group"));
         }
         return through(
-                groups.stream().anyMatch(slow)
+                classic(groups).anyMatch(slow)
                         ? Line.CUT
-                        : lineFor(groups.stream().map(GroupSnapshot::groupId)),
-                "write " + groups.stream().map(GroupSnapshot::groupId).toList(),
+                        : lineFor(groups.stream().map(GroupWrite::groupId)),
+                "write " + groups.stream().map(GroupWrite::groupId).toList(),
                 () -> store.writeGroups(held, groups));
+    }
+
+    private static Stream<GroupSnapshot> classic(List<? extends GroupWrite> groups) {
+        return groups.stream().filter(GroupSnapshot.class::isInstance).map(GroupSnapshot.class::cast);
     }
 
     @Override

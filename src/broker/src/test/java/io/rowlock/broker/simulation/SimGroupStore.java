@@ -3,8 +3,8 @@ package io.rowlock.broker.simulation;
 import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupWrite;
 import io.rowlock.broker.group.store.InterceptedShareStateStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
@@ -12,6 +12,7 @@ import io.rowlock.broker.group.store.RestoredTransaction;
 import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.group.store.TransactionalOffsets;
@@ -47,12 +48,12 @@ record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores re
     }
 
     @Override
-    public CompletionStage<List<GroupSnapshot>> loadGroups(Set<Integer> slots) {
+    public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> slots) {
         return line.call(() -> store.loadGroups(slots));
     }
 
     @Override
-    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> groups) {
+    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups) {
         return line.call(() -> store.writeGroups(held, groups));
     }
 

@@ -4,8 +4,10 @@ import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.broker.group.store.MemberSnapshot;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.broker.group.store.StoredText;
 import java.sql.Array;
 import java.sql.Connection;
@@ -31,9 +33,9 @@ final class GroupRows {
             SELECT
                 g.group_id, g.phase, g.protocol_type, g.generation, g.protocol, g.leader, g.subscribed_topics,
                 m.member_id, m.instance_id, m.client_id, m.client_host, m.session_timeout_ms, m.rebalance_timeout_ms,
-                m.protocol_names, m.protocol_metadata, m.assignment
+                m.protocol_names, m.protocol_metadata, m.assignment, g.group_type
             FROM rowlock.consumer_group AS g
-            LEFT JOIN rowlock.group_member AS m USING (group_id)
+            LEFT JOIN rowlock.group_member AS m ON m.group_id = g.group_id AND g.group_type = 'classic'
             WHERE g.slot = ?
             ORDER BY g.group_id, m.place
             """;
@@ -54,6 +56,7 @@ final class GroupRows {
             FROM rowlock.consumer_group AS g
             WHERE g.slot = ?
               AND g.phase = 'Empty'
+              AND g.group_type <> 'share'
               AND NOT EXISTS (SELECT 1 FROM rowlock.committed_offset AS o WHERE o.group_id = g.group_id)
               AND NOT EXISTS (SELECT 1 FROM rowlock.v_positions AS p WHERE p.group_id = g.group_id OFFSET 0)
               AND NOT EXISTS (SELECT 1 FROM rowlock.pending_offset AS p WHERE p.group_id = g.group_id)
@@ -67,8 +70,8 @@ final class GroupRows {
      * Loads all groups of the slots. Each slot has its own statement, because one statement for a large takeover could
      * always exceed the statement timeout.
      */
-    static List<GroupSnapshot> load(Connection connection, Collection<Integer> slots) throws SQLException {
-        List<GroupSnapshot> groups = new ArrayList<>();
+    static List<StoredGroup> load(Connection connection, Collection<Integer> slots) throws SQLException {
+        List<StoredGroup> groups = new ArrayList<>();
         for (int slot : slots) {
             load(connection, slot, groups);
         }
@@ -76,22 +79,29 @@ final class GroupRows {
         return groups;
     }
 
-    private static void load(Connection connection, int slot, List<GroupSnapshot> groups) throws SQLException {
+    private static void load(Connection connection, int slot, List<StoredGroup> groups) throws SQLException {
+        boolean hasEpochGroups = false;
         try (PreparedStatement load = connection.prepareStatement(LOAD)) {
             load.setInt(1, slot);
             try (ResultSet rows = load.executeQuery()) {
-                String last = null;
+                GroupSnapshot group = null;
                 while (rows.next()) {
-                    String id = rows.getString(1);
-                    if (!id.equals(last)) {
-                        groups.add(group(rows));
-                        last = id;
+                    if (!rows.getString(17).equals(GroupType.CLASSIC.displayName())) {
+                        hasEpochGroups = true;
+                        continue;
+                    }
+                    if (group == null || !group.groupId().equals(StoredText.decodeGroupId(rows.getString(1)))) {
+                        group = group(rows);
+                        groups.add(group);
                     }
                     if (rows.getString(8) != null) {
-                        groups.get(groups.size() - 1).members().add(member(rows));
+                        group.members().add(member(rows));
                     }
                 }
             }
+        }
+        if (hasEpochGroups) {
+            groups.addAll(EpochGroupRows.load(connection, slot));
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes whole groups in one statement. A member's row is keyed by its position in the group, and is not rewritten if
+ * Writes whole classic groups in one statement. A member's row is keyed by its position in the group, and is not rewritten if
  * it is unchanged.
  */
 final class GroupUpsert {
@@ -45,7 +45,8 @@ final class GroupUpsert {
                     generation = excluded.generation,
                     protocol = excluded.protocol,
                     leader = excluded.leader,
-                    subscribed_topics = excluded.subscribed_topics
+                    subscribed_topics = excluded.subscribed_topics,
+                    (group_type, assignment_epoch, topics_hash, metadata_version, details) = (DEFAULT, NULL, NULL, NULL, NULL)
             ), protocols AS (
                 SELECT
                     number, place,
@@ -88,7 +89,9 @@ final class GroupUpsert {
                     protocol_names = excluded.protocol_names,
                     protocol_metadata = excluded.protocol_metadata,
                     assignment = excluded.assignment,
-                    assigned_partitions = excluded.assigned_partitions
+                    assigned_partitions = excluded.assigned_partitions,
+                    (member_epoch, rack_id, subscribed_topics, subscribed_regex, matched_topics, server_assignor,
+                     target_partitions, reconciliation, details) = (NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL)
                 WHERE kept.* IS DISTINCT FROM excluded.*
             )
             SELECT slot FROM owned

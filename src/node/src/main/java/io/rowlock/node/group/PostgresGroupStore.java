@@ -5,14 +5,17 @@ import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.group.store.EpochGroupWrite;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupWrite;
 import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.broker.group.store.TransactionStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.node.metadata.StoreThreads;
@@ -107,16 +110,27 @@ public class PostgresGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<List<GroupSnapshot>> loadGroups(Set<Integer> slots) {
+    public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> slots) {
         return others.call(() -> statement(connection -> GroupRows.load(connection, slots)));
     }
 
     @Override
-    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> groups) {
+    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups) {
         return writer.callOnce(() -> {
             GroupWriteValidator.checkGroups(held, groups);
-            GroupUpsert write = new GroupUpsert(groups);
-            return statement(connection -> write.run(connection, held));
+            List<GroupSnapshot> classic = only(GroupSnapshot.class, groups);
+            List<EpochGroupWrite> epochBased = only(EpochGroupWrite.class, groups);
+            Transaction.Work<Set<Integer>> writeClassic = connection -> new GroupUpsert(classic).run(connection, held);
+            Transaction.Work<Set<Integer>> writeOthers =
+                    connection -> EpochGroupRows.write(connection, held, epochBased);
+            if (classic.isEmpty() || epochBased.isEmpty()) {
+                return statement(epochBased.isEmpty() ? writeClassic : writeOthers);
+            }
+            // The first statement locks the slots, so both find the same ones lost.
+            return transaction(connection -> {
+                writeClassic.on(connection);
+                return writeOthers.on(connection);
+            });
         });
     }
 
@@ -173,6 +187,10 @@ public class PostgresGroupStore implements GroupStore {
         return transaction(connection -> SlotRows.lockExclusively(connection, slot, epoch)
                 ? GroupRows.deleteUnused(connection, slot)
                 : List.of());
+    }
+
+    private static <T> List<T> only(Class<T> type, List<?> all) {
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** Runs {@code work} in auto-commit mode. */

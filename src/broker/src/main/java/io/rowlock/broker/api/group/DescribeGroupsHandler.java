@@ -5,9 +5,11 @@ import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.metadata.AuthorizedOperations;
 import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.broker.group.store.MemberSnapshot;
 import io.rowlock.protocol.ErrorCode;
@@ -22,7 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles DescribeGroups, versions 0 to 6. An unknown group is an error from version 6, and Dead before (KIP-1043). A
+ * Handles DescribeGroups, versions 0 to 6. An unknown group, or one of another type, is an error from version 6, and Dead before (KIP-1043). A
  * group that is requested twice is described once.
  */
 public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponse> {
@@ -47,22 +49,23 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
                         groupId,
                         context,
                         found -> callback.accept(
-                                found.group() == null
-                                        ? errorResponse(
-                                                groupId,
-                                                found.error(),
+                                found.group() instanceof GroupSnapshot classic
+                                        ? describeWithinBudget(
+                                                classic,
+                                                budget,
                                                 context.apiVersion(),
                                                 request.includeAuthorizedOperations())
-                                        : describeWithinBudget(
-                                                found.group(),
-                                                budget,
+                                        : errorResponse(
+                                                groupId,
+                                                found.rejection(groupId, GroupType.CLASSIC),
                                                 context.apiVersion(),
                                                 request.includeAuthorizedOperations()))),
                 groups -> reply.accept(new DescribeGroupsResponse().setGroups(groups)));
     }
 
     private static DescribedGroup errorResponse(
-            String groupId, ErrorCode error, short version, boolean withOperations) {
+            String groupId, GroupException rejection, short version, boolean withOperations) {
+        ErrorCode error = rejection.error();
         DescribedGroup failed = new DescribedGroup().setGroupId(groupId);
         if (error != ErrorCode.GROUP_ID_NOT_FOUND) {
             return failed.setErrorCode(error.code());
@@ -70,7 +73,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
         failed.setGroupState(ClassicGroupState.DEAD.displayName());
         return version < MESSAGE_VERSION
                 ? failed.setAuthorizedOperations(operations(withOperations))
-                : failed.setErrorCode(error.code()).setErrorMessage("Group " + groupId + " not found.");
+                : failed.setErrorCode(error.code()).setErrorMessage(rejection.getMessage());
     }
 
     private static DescribedGroup describeWithinBudget(

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and truncates the strings in group requests, so that they can be stored and logged. */
-final class GroupRequestStrings {
+public final class GroupRequestStrings {
 
     private static final int INSTANCE_ID_BYTES_MAX = 1_000;
     /** A member id starts with the client id, and must fit into every response version. */
@@ -20,14 +20,14 @@ final class GroupRequestStrings {
     private GroupRequestStrings() {}
 
     /** Returns INVALID_GROUP_ID if the id is empty or too long. */
-    static ErrorCode check(String groupId) {
+    public static ErrorCode check(String groupId) {
         return groupId.isEmpty() || !GroupWriteValidator.isValidGroupId(groupId)
                 ? ErrorCode.INVALID_GROUP_ID
                 : ErrorCode.NONE;
     }
 
     /** Like {@link #check(String)}, and returns INVALID_REQUEST if the instance id is too long. */
-    static ErrorCode check(String groupId, @Nullable String instanceId) {
+    public static ErrorCode check(String groupId, @Nullable String instanceId) {
         ErrorCode error = check(groupId);
         if (error != ErrorCode.NONE || instanceId == null) {
             return error;
@@ -37,7 +37,7 @@ final class GroupRequestStrings {
     }
 
     /** Returns the client id, truncated to the stored limit. */
-    static String clientId(RequestContext context) {
+    public static String clientId(RequestContext context) {
         String given = context.clientId();
         if (given == null) {
             return "";
@@ -50,7 +50,7 @@ final class GroupRequestStrings {
     }
 
     /** Returns the reason for a join or leave (KIP-800) as a single log line, or null if there is none. */
-    static @Nullable String reason(@Nullable String given) {
+    public static @Nullable String reason(@Nullable String given) {
         if (given == null || given.isEmpty()) {
             return null;
         }
@@ -59,7 +59,7 @@ final class GroupRequestStrings {
     }
 
     /** Returns the client's address in Kafka's format, {@code /127.0.0.1}, or an empty string if unknown. */
-    static String clientHost(RequestContext context) {
+    public static String clientHost(RequestContext context) {
         InetSocketAddress address = context.clientAddress();
         return address == null || address.getAddress() == null
                 ? ""

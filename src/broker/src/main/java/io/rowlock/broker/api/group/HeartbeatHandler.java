@@ -3,7 +3,7 @@ package io.rowlock.broker.api.group;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.HeartbeatRequest;
 import io.rowlock.protocol.message.HeartbeatResponse;

@@ -17,8 +17,6 @@ import java.util.function.Consumer;
  */
 public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, ListGroupsResponse> {
 
-    private static final String TYPE = "classic";
-
     private final GroupCoordinator coordinator;
 
     public ListGroupsHandler(GroupCoordinator coordinator) {
@@ -32,15 +30,14 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, Li
 
     private static ListGroupsResponse response(ListGroupsRequest request, GroupListResult listed) {
         List<ListedGroup> groups = new ArrayList<>();
-        if (matches(request.typesFilter(), TYPE)) {
-            for (GroupListResult.Entry group : listed.groups()) {
-                if (matches(request.statesFilter(), group.phase().displayName())) {
-                    groups.add(new ListedGroup()
-                            .setGroupId(group.groupId())
-                            .setProtocolType(group.protocolType() == null ? "" : group.protocolType())
-                            .setGroupState(group.phase().displayName())
-                            .setGroupType(TYPE));
-                }
+        for (GroupListResult.Entry group : listed.groups()) {
+            String type = group.type().displayName();
+            if (matches(request.typesFilter(), type) && matches(request.statesFilter(), group.state())) {
+                groups.add(new ListedGroup()
+                        .setGroupId(group.groupId())
+                        .setProtocolType(group.protocolType() == null ? "" : group.protocolType())
+                        .setGroupState(group.state())
+                        .setGroupType(type));
             }
         }
         return new ListGroupsResponse().setErrorCode(listed.error().code()).setGroups(groups);

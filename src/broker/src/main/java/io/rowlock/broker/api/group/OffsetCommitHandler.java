@@ -5,7 +5,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.broker.group.store.OffsetCommit;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, OffsetCommitResponse> {
 
     private static final short LAST_RETENTION_VERSION = 4;
-    private static final short UNKNOWN_GROUP_VERSION = 9;
+    private static final short MEMBER_EPOCH_VERSION = 9;
     private static final short TOPIC_ID_VERSION = 10;
     /** The longest retention that overflows neither the clock nor a PostgreSQL timestamp. */
     private static final long RETENTION_MS_MAX = Duration.ofDays(365L * 292).toMillis();
@@ -52,8 +52,11 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             reply.accept(response);
             return;
         }
-        MemberClaim claim =
-                new MemberClaim(request.memberId(), request.groupInstanceId(), request.generationIdOrMemberEpoch());
+        MemberClaim claim = new MemberClaim(
+                request.memberId(),
+                request.groupInstanceId(),
+                request.generationIdOrMemberEpoch(),
+                context.apiVersion() >= MEMBER_EPOCH_VERSION);
         coordinator.commit(request.groupId(), claim, plan.offsets, context, result -> {
             plan.applyResult(result);
             reply.accept(response);
@@ -144,7 +147,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 markSkipped(result);
                 return;
             }
-            boolean known = error != ErrorCode.GROUP_ID_NOT_FOUND || version >= UNKNOWN_GROUP_VERSION;
+            boolean known = error != ErrorCode.GROUP_ID_NOT_FOUND || version >= MEMBER_EPOCH_VERSION;
             short code = (known ? error : ErrorCode.ILLEGAL_GENERATION).code();
             awaited.forEach(partition -> partition.setErrorCode(code));
         }

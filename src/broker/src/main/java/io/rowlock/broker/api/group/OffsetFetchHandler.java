@@ -5,6 +5,7 @@ import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupWriteValidator;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -86,6 +88,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         CommittedOffsetQuery query = topics.query(requested.groupId());
         coordinator.fetch(
                 requireStable ? query.includingPending() : query,
+                new MemberClaim(Objects.requireNonNullElse(requested.memberId(), ""), null, requested.memberEpoch()),
                 context,
                 found -> callback.accept(
                         topics.knowsAllTopics(found.offsets()) && budget.tryReserve(bytes(found))

@@ -5,7 +5,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.group.classic.MemberClaim;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.broker.group.store.OffsetCommit;
@@ -145,7 +145,8 @@ record TxnOffsetCommitHandler(
         return switch (error) {
             case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
             case TRANSACTION_ABORTABLE -> version < ABORTABLE_VERSION ? ErrorCode.INVALID_TXN_STATE : error;
-            case GROUP_ID_NOT_FOUND -> version < TOPIC_ID_VERSION ? ErrorCode.ILLEGAL_GENERATION : error;
+            case GROUP_ID_NOT_FOUND, STALE_MEMBER_EPOCH ->
+                version < TOPIC_ID_VERSION ? ErrorCode.ILLEGAL_GENERATION : error;
             // Java clients before 2.1 treat COORDINATOR_LOAD_IN_PROGRESS as fatal.
             case COORDINATOR_LOAD_IN_PROGRESS -> version < 2 ? ErrorCode.COORDINATOR_NOT_AVAILABLE : error;
             default -> error;

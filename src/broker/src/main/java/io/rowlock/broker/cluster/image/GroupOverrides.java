@@ -77,7 +77,7 @@ public final class GroupOverrides {
     }
 
     @SuppressWarnings("ReferenceEquality") // New broker settings come with a new instance.
-    private GroupSettings resolve(String groupId, GroupDefaults defaults) {
+    public GroupSettings resolve(String groupId, GroupDefaults defaults) {
         Map<String, String> own = byGroup.get(groupId);
         if (own == null) {
             return defaults.settings();

@@ -51,7 +51,7 @@ record MembershipConfigs(
                         .withMin(0, 0, MAX_VALUE)
                         .withMax(15_000, 0, MAX_VALUE),
                 GroupSetting.of(Setting.named(type + ".assignor.offload.enable", SettingType.BOOLEAN, "true")
-                                .notEffective("assignors run on the coordinator's thread")
+                                .notEffective("large assignments always run on a worker thread")
                                 .documented("Whether the assignor runs on a background thread."))
                         .asInternal(),
                 Setting.named("group." + type + ".max.size", SettingType.INT, Integer.toString(maxSize))

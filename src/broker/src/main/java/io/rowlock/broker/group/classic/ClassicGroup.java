@@ -1,9 +1,11 @@
 package io.rowlock.broker.group.classic;
 
-import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupType;
+import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
@@ -13,12 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a group that uses the classic rebalance protocol, in which the leader computes the assignment.
- * It never blocks, reads a clock or does I/O. Confined to its owner. Times are monotonic nanoseconds.
- *
- *
- * <p>Each request gets a {@link DeferredResponse}, in the effects of its own event or of a later one.
  */
-public final class ClassicGroup {
+public final class ClassicGroup implements ClassicProtocol {
 
     private final ClassicGroupMetadata state;
     private final Rebalance rebalance;
@@ -52,19 +50,21 @@ public final class ClassicGroup {
         return group;
     }
 
+    @Override
     public Effects join(JoinCommand command, long nowNanos, Consumer<JoinResult> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
         joining.join(effects, command, callback);
         return end(effects);
     }
 
+    @Override
     public Effects sync(SyncCommand command, long nowNanos, Consumer<SyncResult> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
         syncing.sync(effects, command, callback);
         return end(effects);
     }
 
-    /** Handles a heartbeat. The response is immediate and depends on no unpersisted state. */
+    @Override
     public Effects heartbeat(MemberClaim claim, long nowNanos, Consumer<ErrorCode> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
         ErrorCode error = state.phase() == ClassicGroupState.DEAD
@@ -80,13 +80,14 @@ public final class ClassicGroup {
         return end(effects);
     }
 
+    @Override
     public Effects leave(List<LeavingMember> members, long nowNanos, Consumer<LeaveResult> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
         leaving.leave(effects, members, callback);
         return end(effects);
     }
 
-    /** Handles the timeouts that have expired, if any. */
+    @Override
     public Effects onTimer(long nowNanos) {
         if (nowNanos < nextDueNanos) {
             return Effects.NONE;
@@ -109,16 +110,14 @@ public final class ClassicGroup {
         return effects.build();
     }
 
-    /** Returns when to call {@link #onTimer}, or {@link Long#MAX_VALUE}. Only an event can make it earlier. */
+    @Override
     public long nextDueNanos() {
         return nextDueNanos;
     }
 
-    /**
-     * Returns NONE if the client may commit offsets, and then renews the member's session. A non-member may commit only
-     * to an empty group.
-     */
-    public ErrorCode checkCommit(MemberClaim claim, long nowNanos) {
+    /** Also renews the member's session. */
+    @Override
+    public ErrorCode checkCommit(MemberClaim claim, List<OffsetCommit> offsets, long nowNanos) {
         if (state.phase() == ClassicGroupState.DEAD) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }
@@ -138,16 +137,12 @@ public final class ClassicGroup {
         return ErrorCode.NONE;
     }
 
-    /**
-     * Returns NONE if a producer may commit offsets for this member (KIP-447). A producer that names no member is not
-     * checked, because only its transactional id fences it.
-     */
-    public ErrorCode checkTransactionalCommit(MemberClaim claim) {
+    @Override
+    public ErrorCode checkTransactionalCommit(MemberClaim claim, List<OffsetCommit> offsets) {
         if (state.phase() == ClassicGroupState.DEAD) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }
-        boolean anonymous = claim.memberId().isEmpty() && claim.instanceId() == null;
-        return claim.generation() < 0 && (anonymous || state.phase() == ClassicGroupState.EMPTY)
+        return claim.isAnonymous() || (claim.generation() < 0 && isEmpty())
                 ? ErrorCode.NONE
                 : state.validateMember(claim);
     }
@@ -159,7 +154,7 @@ public final class ClassicGroup {
         }
     }
 
-    /** Returns NONE if offsets may be deleted, except those of topics for which {@link #isSubscribedTo} is true. */
+    @Override
     public ErrorCode checkOffsetDelete() {
         return switch (state.phase()) {
             case DEAD -> ErrorCode.GROUP_ID_NOT_FOUND;
@@ -169,7 +164,7 @@ public final class ClassicGroup {
         };
     }
 
-    /** Makes the group dead and returns NONE. Returns NON_EMPTY_GROUP if it has members. */
+    @Override
     public ErrorCode delete() {
         return switch (state.phase()) {
             case DEAD -> ErrorCode.GROUP_ID_NOT_FOUND;
@@ -181,10 +176,7 @@ public final class ClassicGroup {
         };
     }
 
-    /**
-     * Unloads a group that this node no longer coordinates. Waiting requests fail with {@code error}. Nothing is
-     * persisted.
-     */
+    @Override
     public Effects unload(ErrorCode error) {
         Effects.Builder effects = new Effects.Builder(0);
         for (ClassicMember member : state.members().all()) {
@@ -200,10 +192,27 @@ public final class ClassicGroup {
         nextDueNanos = Long.MAX_VALUE;
     }
 
+    @Override
     public String groupId() {
         return state.groupId();
     }
 
+    @Override
+    public GroupType type() {
+        return GroupType.CLASSIC;
+    }
+
+    @Override
+    public String stateName() {
+        return state.phase().displayName();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return state.phase() == ClassicGroupState.EMPTY;
+    }
+
+    @Override
     public int generation() {
         return state.generation();
     }
@@ -212,32 +221,34 @@ public final class ClassicGroup {
         return state.phase();
     }
 
-    /** As in {@link GroupSnapshot}. */
+    @Override
     public @Nullable String protocolType() {
         return state.protocolType();
     }
 
-    /** Returns the current state, which may not be persisted yet. */
+    @Override
     public GroupSnapshot snapshot() {
         return state.snapshot();
     }
 
-    /** Returns the number of members. */
+    @Override
     public int size() {
         return state.members().size();
     }
 
     /** Returns the number of members and member protocols that a write of this group contains. */
+    @Override
     public int rows() {
         return state.members().size() + state.members().protocols();
     }
 
-    /** Estimates the size of a write of this group. */
+    @Override
     public long bytes() {
         return state.members().bytes() + state.members().assignedBytes();
     }
 
     /** Whether a member subscribes to the topic. Also true for consumers whose subscriptions cannot be parsed. */
+    @Override
     public boolean isSubscribedTo(String topic) {
         Set<String> topics = state.subscribedTopics();
         return topics == null ? usesConsumerProtocol() : topics.contains(topic);

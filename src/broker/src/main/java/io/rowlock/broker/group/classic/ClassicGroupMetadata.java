@@ -1,6 +1,7 @@
 package io.rowlock.broker.group.classic;
 
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.JoinProtocol;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.group.classic;
 
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

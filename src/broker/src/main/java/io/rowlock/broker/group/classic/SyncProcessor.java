@@ -1,6 +1,7 @@
 package io.rowlock.broker.group.classic;
 
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.protocol.ErrorCode;
@@ -19,7 +20,8 @@ final class SyncProcessor {
     }
 
     void sync(Effects.Builder effects, SyncCommand command, Consumer<SyncResult> callback) {
-        ClassicMember member = state.members().get(command.claim().memberId());
+        MemberClaim claim = command.claim();
+        ClassicMember member = state.members().get(claim.memberId());
         ErrorCode error = check(command);
         if (error != ErrorCode.NONE || member == null) {
             effects.respond(SimpleResponse.sync(callback, SyncResult.failure(error)));

@@ -21,6 +21,11 @@ public interface DeferredResponse {
         return false;
     }
 
+    /** Whether the response must wait for a pending write, although its own event changed nothing. */
+    default boolean awaitsPendingWrite() {
+        return !isRejection();
+    }
+
     /** Identifies the recipient. Only the newest response for each recipient waits. The default is unique. */
     default Object recipient() {
         return new Object();

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The persisted state of a group: everything that a coordinator needs after a failover or a restart.
+ * The persisted state of a classic group: everything that a coordinator needs after a failover or a restart.
  *
  * @param protocolType "consumer" for consumers; null if the group never had members
  * @param generation raised with every completed rebalance; 0 before the first
@@ -22,7 +22,8 @@ public record GroupSnapshot(
         @Nullable String protocol,
         @Nullable String leader,
         @Nullable Set<String> subscribedTopics,
-        List<MemberSnapshot> members) {
+        List<MemberSnapshot> members)
+        implements StoredGroup, GroupWrite {
 
     /** The {@link #protocolType} of consumers. */
     public static final String CONSUMER_PROTOCOL_TYPE = "consumer";
@@ -30,5 +31,25 @@ public record GroupSnapshot(
     /** A group that has committed offsets and nothing else. */
     public static GroupSnapshot empty(String groupId) {
         return new GroupSnapshot(groupId, ClassicGroupState.EMPTY, null, 0, null, null, null, List.of());
+    }
+
+    @Override
+    public GroupType type() {
+        return GroupType.CLASSIC;
+    }
+
+    @Override
+    public String stateName() {
+        return phase.displayName();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return phase == ClassicGroupState.EMPTY;
+    }
+
+    @Override
+    public boolean isStable() {
+        return phase == ClassicGroupState.STABLE;
     }
 }

@@ -71,10 +71,10 @@ public interface GroupStore {
     CompletionStage<Set<Integer>> releaseSlots(Map<Integer, Long> held);
 
     /** Loads all groups of the slots. Each slot may be read in its own transaction. */
-    CompletionStage<List<GroupSnapshot>> loadGroups(Set<Integer> slots);
+    CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> slots);
 
-    /** Inserts or replaces each group, with its members in the given order. The list must not contain a group twice. */
-    CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> groups);
+    /** Inserts or updates each group, which may change its type. The list must not contain a group twice. */
+    CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups);
 
     /**
      * Persists offsets. The last commit for a group and partition wins. An unknown group is created without members.
@@ -92,7 +92,7 @@ public interface GroupStore {
     CompletionStage<Set<Integer>> deleteGroups(Map<Integer, Long> held, Set<String> groupIds);
 
     /**
-     * Deletes expired offsets, and then the groups with neither members nor offsets. Completes with the ids of those
+     * Deletes expired offsets, and then the groups with neither members nor offsets, except share groups. Completes with the ids of those
      * groups. Each slot takes 1 or 2 transactions, so that writes wait only briefly. A store may limit the offsets that
      * one call deletes, and leave the rest to the next call.
      *

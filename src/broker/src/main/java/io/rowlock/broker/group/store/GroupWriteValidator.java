@@ -27,7 +27,7 @@ public final class GroupWriteValidator {
     }
 
     /** Applies {@link #checkGroup} to each group. */
-    public static void checkGroups(Map<Integer, Long> held, List<GroupSnapshot> groups) {
+    public static void checkGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups) {
         groups.forEach(group -> checkGroup(held, group.groupId()));
     }
 

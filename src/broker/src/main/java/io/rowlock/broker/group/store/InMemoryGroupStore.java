@@ -39,7 +39,7 @@ public final class InMemoryGroupStore implements GroupStore {
 
     private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
 
-    private record Group(GroupSnapshot snapshot, long phaseSinceNanos) {}
+    private record Group(StoredGroup snapshot, long phaseSinceNanos) {}
 
     private record StoredOffset(
             CommittedOffset offset,
@@ -194,7 +194,7 @@ public final class InMemoryGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<List<GroupSnapshot>> loadGroups(Set<Integer> wanted) {
+    public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> wanted) {
         return inTransaction(() -> groups.values().stream()
                 .map(Group::snapshot)
                 .filter(group -> wanted.contains(GroupSlots.of(group.groupId())))
@@ -202,11 +202,11 @@ public final class InMemoryGroupStore implements GroupStore {
     }
 
     @Override
-    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<GroupSnapshot> given) {
+    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> given) {
         return inTransaction(() -> {
             GroupWriteValidator.checkGroups(held, given);
             Set<Integer> lost = lost(held);
-            for (GroupSnapshot group : given) {
+            for (GroupWrite group : given) {
                 if (!lost.contains(GroupSlots.of(group.groupId()))) {
                     put(group);
                 }
@@ -215,9 +215,12 @@ public final class InMemoryGroupStore implements GroupStore {
         });
     }
 
-    private void put(GroupSnapshot group) {
-        Group before = groups.get(group.groupId());
-        long since = before != null && before.snapshot().phase() == group.phase()
+    private void put(GroupWrite write) {
+        Group before = groups.get(write.groupId());
+        StoredGroup group = write instanceof EpochGroupWrite changes
+                ? changes.applyTo(before == null ? null : before.snapshot())
+                : (GroupSnapshot) write;
+        long since = before != null && before.snapshot().stateName().equals(group.stateName())
                 ? before.phaseSinceNanos()
                 : clock.monotonicNanos();
         groups.put(group.groupId(), new Group(group, since));
@@ -336,7 +339,8 @@ public final class InMemoryGroupStore implements GroupStore {
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
                 ofGroup.values().removeIf(stored -> hasExpired(group, stored, retention));
                 if (ofGroup.isEmpty()
-                        && group.snapshot().phase() == ClassicGroupState.EMPTY
+                        && group.snapshot().isEmpty()
+                        && group.snapshot().type() != GroupType.SHARE
                         && transactions.pendingOf(id).findAny().isEmpty()) {
                     groups.remove(id);
                     offsets.remove(id);
@@ -353,15 +357,12 @@ public final class InMemoryGroupStore implements GroupStore {
             return true;
         }
         Duration retention = stored.retention() == null ? nodesRetention : stored.retention();
-        GroupSnapshot snapshot = group.snapshot();
+        StoredGroup snapshot = group.snapshot();
+        Set<String> subscribed = snapshot.subscribedTopics();
         return hasElapsed(stored.committedAtNanos(), retention)
-                && switch (snapshot.phase()) {
-                    case EMPTY -> snapshot.protocolType() == null || hasElapsed(group.phaseSinceNanos(), retention);
-                    case STABLE ->
-                        snapshot.subscribedTopics() != null
-                                && !snapshot.subscribedTopics().contains(topic);
-                    case PREPARING_REBALANCE, COMPLETING_REBALANCE, DEAD -> false;
-                };
+                && (snapshot.isEmpty()
+                        ? snapshot.protocolType() == null || hasElapsed(group.phaseSinceNanos(), retention)
+                        : snapshot.isStable() && subscribed != null && !subscribed.contains(topic));
     }
 
     private boolean hasElapsed(long sinceNanos, Duration time) {

@@ -18,8 +18,8 @@ import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.SingleNodeCluster;
 import io.rowlock.broker.group.classic.JoinCommand;
 import io.rowlock.broker.group.classic.JoinResult;
-import io.rowlock.broker.group.classic.MemberClaim;
 import io.rowlock.broker.group.classic.SyncCommand;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.store.JoinProtocol;
@@ -64,9 +64,7 @@ class LargeResponsesTest {
             CoordinatorSettings.of(BrokerSettings.DEFAULTS),
             new InMemoryGroupStore(store, time),
             List.of(owner),
-            time,
-            time,
-            random);
+            new GroupCoordinator.Ports(time, time, random, metadata::image, Runnable::run));
 
     LargeResponsesTest() {
         metadata.start();

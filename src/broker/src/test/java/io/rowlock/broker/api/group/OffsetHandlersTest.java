@@ -61,7 +61,11 @@ class OffsetHandlersTest {
     private final MetadataCache metadata = new MetadataCache(store, time, time, Duration.ofMillis(100));
     private final SimOwner owner = new SimOwner();
     private final GroupCoordinator coordinator = new GroupCoordinator(
-            1, CoordinatorSettings.of(BrokerSettings.DEFAULTS), groups, List.of(owner), time, time, random);
+            1,
+            CoordinatorSettings.of(BrokerSettings.DEFAULTS),
+            groups,
+            List.of(owner),
+            new GroupCoordinator.Ports(time, time, random, metadata::image, Runnable::run));
     private final long brokerEpoch;
     private final MetadataImage withoutTopics;
 

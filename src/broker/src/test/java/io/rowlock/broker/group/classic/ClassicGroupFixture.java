@@ -2,6 +2,7 @@ package io.rowlock.broker.group.classic;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.protocol.ErrorCode;

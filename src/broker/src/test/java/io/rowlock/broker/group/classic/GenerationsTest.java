@@ -9,6 +9,7 @@ import static io.rowlock.broker.group.store.ClassicGroupState.STABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.JoinProtocol;
@@ -219,7 +220,7 @@ class GenerationsTest {
     }
 
     private ErrorCode commit(MemberClaim claim) {
-        return fixture.group().checkCommit(claim, fixture.nowNanos());
+        return fixture.group().checkCommit(claim, List.of(), fixture.nowNanos());
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.rowlock.broker.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.group.GroupEvent;
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.MemberSnapshot;
@@ -58,7 +58,7 @@ final class SimulatedCoordinator {
         storeDownUntilNanos = untilNanos;
     }
 
-    void meet(GroupEvent event, long now) {
+    void meet(GroupEvent<ClassicGroup> event, long now) {
         Effects effects = event.on(group, now);
         Write newest = writes.peekLast();
         if (effects.write() && (newest == null || newest.sent != null)) {
@@ -74,7 +74,7 @@ final class SimulatedCoordinator {
     }
 
     /** Applies an event whose responses reveal no unpersisted state. */
-    void meetNow(GroupEvent event, long now) {
+    void meetNow(GroupEvent<ClassicGroup> event, long now) {
         Effects effects = event.on(group, now);
         assertThat(effects.write()).isFalse();
         effects.responses().forEach(answer -> answer.send(now));

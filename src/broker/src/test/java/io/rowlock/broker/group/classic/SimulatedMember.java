@@ -2,6 +2,7 @@ package io.rowlock.broker.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.protocol.ErrorCode;

@@ -60,7 +60,7 @@ class StaticMembersTest {
         assertThat(follower.join().get().error()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(fixture.leave(follower.id(), "b").members())
                 .containsExactly(new LeaveResult.MemberResult(follower.id(), "b", ErrorCode.FENCED_INSTANCE_ID));
-        assertThat(fixture.group().checkCommit(follower.claim(), fixture.nowNanos()))
+        assertThat(fixture.group().checkCommit(follower.claim(), List.of(), fixture.nowNanos()))
                 .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.broker.group.classic;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
+import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.protocol.ErrorCode;

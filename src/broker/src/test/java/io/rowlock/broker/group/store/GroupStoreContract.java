@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -106,7 +107,7 @@ public abstract class GroupStoreContract {
                 .get(0);
     }
 
-    protected final List<GroupSnapshot> allGroups() {
+    protected final List<StoredGroup> allGroups() {
         return Wait.result(groups().loadGroups(slots(0, GroupSlots.COUNT)));
     }
 
@@ -411,7 +412,7 @@ public abstract class GroupStoreContract {
 
         assertThat(Wait.result(groups().deleteGroups(stale, Set.of(kept, free))))
                 .isEqualTo(lost);
-        assertThat(allGroups()).extracting(GroupSnapshot::groupId).containsExactly(kept);
+        assertThat(allGroups()).extracting(StoredGroup::groupId).containsExactly(kept);
 
         Wait.result(groups().writeGroups(held, List.of(emptied(kept))));
         elapse(RETENTION);
@@ -551,7 +552,7 @@ public abstract class GroupStoreContract {
                 .mapToObj(i -> GroupSnapshot.empty("group-" + i))
                 .toList();
         Wait.result(groups().writeGroups(held(), written));
-        List<GroupSnapshot> some = Wait.result(secondGroups().loadGroups(slots(10, 30)));
+        List<StoredGroup> some = Wait.result(secondGroups().loadGroups(slots(10, 30)));
         assertThat(some)
                 .containsExactlyInAnyOrderElementsOf(written.stream()
                         .filter(group -> slots(10, 30).contains(GroupSlots.of(group.groupId())))
@@ -823,6 +824,95 @@ public abstract class GroupStoreContract {
     }
 
     @Test
+    void anEpochGroupIsLoadedAsItWasWritten() {
+        Map<Integer, Long> held = held();
+        List<EpochGroupSnapshot> written = oddTexts().stream()
+                .map(odd -> EpochGroups.group(
+                        odd, GroupType.STREAMS, odd, EpochGroups.member(0, odd), EpochGroups.member(7, "m")))
+                .toList();
+        Wait.result(groups().writeGroups(
+                        held, written.stream().map(EpochGroupWrite::of).toList()));
+        assertThat(allGroups()).containsExactlyInAnyOrderElementsOf(written);
+    }
+
+    @Test
+    void aWriteOfAnEpochGroupChangesOnlyItsListedMembers() {
+        Map<Integer, Long> held = held();
+        EpochMemberSnapshot unchanged = EpochGroups.member(0, "unchanged");
+        EpochGroupSnapshot other = EpochGroups.group("other", GroupType.SHARE, "t", EpochGroups.member(2, "stays"));
+        EpochGroupSnapshot before = EpochGroups.group(
+                "g", GroupType.CONSUMER, "t", unchanged, EpochGroups.member(1, "old"), EpochGroups.member(2, "leaves"));
+        EpochGroupSnapshot after = EpochGroups.group(
+                "g", GroupType.CONSUMER, "u", unchanged, EpochGroups.member(1, "new"), EpochGroups.member(3, "joins"));
+        Wait.result(groups().writeGroups(held, List.of(EpochGroupWrite.of(before), EpochGroupWrite.of(other))));
+
+        EpochGroupWrite write = EpochGroupWrite.between(before, after, null);
+        assertThat(write.changed().members())
+                .extracting(EpochMemberSnapshot::number)
+                .containsExactly(1, 3);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Wait.result(groups().writeGroups(held, List.of(write)));
+            assertThat(allGroups()).containsExactlyInAnyOrder(after, other);
+        }
+
+        // The write is lost or not. Its successor repeats it.
+        Wait.result(groups().writeGroups(held, List.of(EpochGroupWrite.of(before))));
+        Wait.result(groups().writeGroups(held, List.of(EpochGroupWrite.between(after, after, write))));
+        assertThat(allGroups()).containsExactlyInAnyOrder(after, other);
+    }
+
+    @Test
+    void aGroupChangesItsTypeAndKeepsItsOffsets() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        GroupSnapshot classic = stable("g", Set.of("t"), member("a", null), member("b", "i"));
+        EpochGroupSnapshot consumer =
+                EpochGroups.group("g", GroupType.CONSUMER, "t", EpochGroups.member(1, "b"), EpochGroups.member(5, "c"));
+        Wait.result(groups().writeGroups(held, List.of(classic)));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+
+        Wait.result(groups().writeGroups(held, List.of(EpochGroupWrite.of(consumer), emptied("h"))));
+        assertThat(allGroups()).containsExactlyInAnyOrder(consumer, emptied("h"));
+        Wait.result(groups().writeGroups(held, List.of(classic)));
+        assertThat(allGroups()).containsExactlyInAnyOrder(classic, emptied("h"));
+        assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 1));
+    }
+
+    @Test
+    void aFormerCoordinatorCannotWriteAnEpochGroup() {
+        Map<Integer, Long> stale = held();
+        EpochGroupSnapshot group = EpochGroups.group("g", GroupType.CONSUMER, "t", EpochGroups.member(0, "m"));
+        Wait.result(groups().writeGroups(held(), List.of(EpochGroupWrite.of(group))));
+        assertThat(Wait.result(groups().writeGroups(stale, List.of(EpochGroupWrite.of(group.withMembers(List.of()))))))
+                .contains(GroupSlots.of("g"));
+        assertThat(allGroups()).containsExactly(group);
+    }
+
+    @Test
+    void epochGroupsExpireLikeClassicOnesExceptShareGroups() {
+        UUID subscribed = topic("t");
+        UUID other = topic("other");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(
+                        held,
+                        Stream.of(
+                                        EpochGroupSnapshot.empty("consumer", GroupType.CONSUMER),
+                                        EpochGroupSnapshot.empty("share", GroupType.SHARE),
+                                        EpochGroups.group("live", GroupType.CONSUMER, "t", EpochGroups.member(0, "m")))
+                                .map(EpochGroupWrite::of)
+                                .toList()));
+        Wait.result(groups().commitOffsets(
+                        held,
+                        List.of(
+                                commit("consumer", other, 0, 1),
+                                commit("live", other, 0, 2),
+                                commit("live", subscribed, 0, 3))));
+        elapse(RETENTION);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("consumer");
+        assertThat(offsetsOf("live")).containsExactly(committed(subscribed, 0, 3));
+    }
+
+    @Test
     void nothingExpiresWhileSubscriptionsAreUnknown() {
         UUID topic = topic("t");
         Map<Integer, Long> held = held();
@@ -890,7 +980,7 @@ public abstract class GroupStoreContract {
         Wait.result(metadata().deleteTopics(List.of(topic)));
         assertThat(Wait.result(groups().expireOffsets(held, RETENTION)))
                 .containsExactlyInAnyOrder("empty", "deleted-topic");
-        assertThat(allGroups()).extracting(GroupSnapshot::groupId).containsExactly("members");
+        assertThat(allGroups()).extracting(StoredGroup::groupId).containsExactly("members");
     }
 
     @Test

@@ -1,0 +1,118 @@
+package io.rowlock.node.group;
+
+import io.rowlock.broker.group.store.EpochGroupSnapshot;
+import io.rowlock.broker.group.store.EpochGroupWrite;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The SQL that writes and loads consumer, share and streams groups. Rows travel as {@linkplain EpochGroupJson JSON}. */
+final class EpochGroupRows {
+
+    private static final String GROUP_COLUMNS = """
+            group_type, protocol_type, phase, generation, assignment_epoch, protocol, subscribed_topics, topics_hash,
+            metadata_version, details""";
+
+    private static final String MEMBER_COLUMNS = """
+            member_id, instance_id, client_id, client_host, session_timeout_ms, rebalance_timeout_ms, protocol_names,
+            protocol_metadata, assignment, assigned_partitions, member_epoch, rack_id, subscribed_topics, subscribed_regex,
+            matched_topics, server_assignor, target_partitions, reconciliation, details""";
+
+    private static final String WRITE = SlotRows.OWNED
+            + """
+            , given AS MATERIALIZED (
+                SELECT c.*
+                FROM json_to_recordset(?::json) AS c (
+                    group_id text, slot smallint, group_type text, phase text, generation integer, assignment_epoch integer,
+                    protocol text, subscribed_topics text[], topics_hash bigint, metadata_version bigint, details bytea,
+                    members json, removed integer[], complete boolean)
+                JOIN owned USING (slot)
+            ), written_group AS (
+                INSERT INTO rowlock.consumer_group AS g (
+                    group_id, slot, group_type, protocol_type, phase, generation, assignment_epoch, protocol,
+                    subscribed_topics, topics_hash, metadata_version, details)
+                SELECT
+                    group_id, slot, group_type, group_type, phase, generation, assignment_epoch, protocol,
+                    subscribed_topics, topics_hash, metadata_version, details
+                FROM given
+                ORDER BY group_id
+                ON CONFLICT (group_id) DO UPDATE
+                SET phase_since = CASE WHEN g.phase = excluded.phase THEN g.phase_since ELSE clock_timestamp() END,
+                    leader = NULL,
+                    %1$s
+            ), members AS MATERIALIZED (
+                SELECT g.group_id AS of_group, m.*
+                FROM given AS g, json_populate_recordset(NULL::rowlock.group_member, g.members) AS m
+            ), unlisted AS (
+                SELECT group_id, unnest(removed) AS place FROM given
+                UNION ALL (
+                    SELECT m.group_id, m.place
+                    FROM given AS g
+                    CROSS JOIN LATERAL (SELECT group_id, place FROM rowlock.group_member WHERE group_id = g.group_id OFFSET 0) AS m
+                    WHERE g.complete
+                    EXCEPT
+                    SELECT of_group, place FROM members)
+            ), gone AS (
+                DELETE FROM rowlock.group_member AS m
+                USING unlisted AS u
+                WHERE m.group_id = ANY (ARRAY(SELECT group_id FROM unlisted)) AND (m.group_id, m.place) = (u.group_id, u.place)
+            ), written_member AS (
+                INSERT INTO rowlock.group_member AS m (group_id, place, %2$s)
+                SELECT of_group, place, %2$s
+                FROM members
+                ON CONFLICT (group_id, place) DO UPDATE
+                SET %3$s
+            )
+            SELECT slot FROM owned
+            """.formatted(setIfChanged("g", GROUP_COLUMNS), MEMBER_COLUMNS, setIfChanged("m", MEMBER_COLUMNS));
+
+    private static final String LOAD = """
+            SELECT
+                row_to_json(g),
+                (SELECT coalesce(json_agg(m ORDER BY m.place), '[]') FROM rowlock.group_member AS m WHERE m.group_id = g.group_id)
+            FROM rowlock.consumer_group AS g
+            WHERE g.slot = ? AND g.group_type <> 'classic'
+            ORDER BY g.group_id
+            """;
+
+    private EpochGroupRows() {}
+
+    /** Returns the end of an upsert that sets the columns, and skips a row that already has these values. */
+    private static String setIfChanged(String table, String columns) {
+        String proposed = columns.replaceAll("\\w+", "excluded.$0");
+        return "(%s) = (%s) WHERE (%s) IS DISTINCT FROM (%2$s)"
+                .formatted(columns, proposed, columns.replaceAll("\\w+", table + ".$0"));
+    }
+
+    /** Returns the slots that are lost. */
+    static Set<Integer> write(Connection connection, Map<Integer, Long> held, List<EpochGroupWrite> writes)
+            throws SQLException {
+        try (PreparedStatement write = connection.prepareStatement(WRITE)) {
+            SlotRows.bind(write, held);
+            write.setString(
+                    3, new JsonArray(writes.stream().map(EpochGroupJson::encode).toList()).encode());
+            return SlotRows.executeAndGetLost(write, held);
+        }
+    }
+
+    static List<EpochGroupSnapshot> load(Connection connection, int slot) throws SQLException {
+        try (PreparedStatement load = connection.prepareStatement(LOAD)) {
+            load.setInt(1, slot);
+            List<EpochGroupSnapshot> groups = new ArrayList<>();
+            try (ResultSet rows = load.executeQuery()) {
+                while (rows.next()) {
+                    groups.add(
+                            EpochGroupJson.decode(new JsonObject(rows.getString(1)), new JsonArray(rows.getString(2))));
+                }
+            }
+            return groups;
+        }
+    }
+}
