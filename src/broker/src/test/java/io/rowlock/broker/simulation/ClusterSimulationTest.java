@@ -24,6 +24,7 @@ class ClusterSimulationTest {
             Map.entry("in-sync replicas removed", 8_000),
             Map.entry("truncations", 250),
             Map.entry("unclean restarts", 1_000),
+            Map.entry("journal replays", 500),
             Map.entry("unclean elections", 50),
             Map.entry("kills", 1_500),
             Map.entry("power losses", 2_000),

@@ -19,6 +19,7 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.UnsyncedTopics;
 import io.rowlock.log.journal.JournalConfig;
+import io.rowlock.log.journal.JournalReader;
 import io.rowlock.ports.Clock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimProcess;
@@ -63,6 +64,9 @@ final class SimBrokerProcess {
         this.process = process;
         this.random = world.random.split();
         Clock clock = process.clock();
+        if (JournalReader.open(disk, DATA).pendingBytes() > 0) {
+            world.events.count("journal replays");
+        }
         this.directory = LogDirectory.open(new LogEnvironment(disk, clock, random), DATA);
         LastSeenMetadataFile seen = LastSeenMetadataFile.open(disk, DATA);
         SimStoreConnection line = new SimStoreConnection(

@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.sql.SourceSettings;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
@@ -360,6 +361,20 @@ class NodeConfigReaderTest {
     @CsvSource({"0, 0", "4096, 4096", "2k, 2048", "3M, 3145728", "1G, 1073741824", "8388607T, 9223370937343148032"})
     void theDisksReserveHasAUnit(String text, long bytes) {
         assertThat(read("rowlock.log.disk-reserve", text).diskReserveBytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void theJournalIsOnByDefaultAndCanBeTurnedOff() {
+        assertThat(read().journal()).isEqualTo(new JournalConfig(1 << 30, 256 << 10));
+        assertThat(read("rowlock.log.journal-size", "0").journal().bytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rowlock.log.journal-size, 1023K, at least 1M", "rowlock.log.journal-threshold, 1025K, at most 1M"})
+    void aJournalLimitOutOfRangeIsRejected(String key, String value, String advice) {
+        assertThatThrownBy(() -> read(key, value))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContainingAll(key, advice);
     }
 
     @ParameterizedTest

@@ -1,0 +1,114 @@
+package io.rowlock.log.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.testkit.Mutant;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.Tier;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs {@link JournalSimulation}, and shows that its histories detect a violation of each rule of the journal. */
+class JournalSimulationTest {
+
+    private static final int DEFAULT_SEEDS = 400;
+
+    /** The minimum count of each event per 100 histories, so that the run proves something. */
+    private static final Map<String, Integer> PER_HUNDRED_AT_LEAST = Map.of(
+            "journaled bytes", 1_000_000,
+            "replayed bytes", 100_000,
+            "journal checkpoints", 100,
+            "journaled appends during a file sync", 500,
+            "truncations", 100,
+            "deletions", 50,
+            "segment deletions", 10,
+            "replicas offline", 10,
+            "crashes inside an operation", 20,
+            "crashes during a start", 10);
+
+    private final QuietLog quiet = new QuietLog("io.rowlock.log");
+
+    @AfterEach
+    void restoreLogging() {
+        quiet.close();
+    }
+
+    @Test
+    @BothTiers
+    void confirmedBatchesSurviveCrashes() {
+        int seeds = Integer.getInteger("rowlock.simulation.seeds", Tier.choose(DEFAULT_SEEDS, 4_000));
+        long first = Long.getLong("rowlock.simulation.seed", 0);
+        Map<String, Long> events = new TreeMap<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            try {
+                new JournalSimulation(seed).run().forEach((event, count) -> events.merge(event, count, Long::sum));
+            } catch (IOException | RuntimeException | AssertionError e) {
+                throw new AssertionError(
+                        "Repeat with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
+            }
+        }
+        System.out.println("Journal histories: " + events);
+        if (seeds >= DEFAULT_SEEDS) {
+            PER_HUNDRED_AT_LEAST.forEach((event, least) ->
+                    assertThat(events.get(event)).as(event).isGreaterThanOrEqualTo((long) least * seeds / 100));
+        }
+    }
+
+    static Stream<Arguments> defects() {
+        return Stream.of(
+                defect(
+                        "groups of an old generation are replayed",
+                        "journal.JournalReader",
+                        "content.getLong(at + GroupBuffer.GENERATION_INDEX) == generation",
+                        "true"),
+                defect(
+                        "a torn group is replayed",
+                        "journal.JournalReader",
+                        "(int) crc.getValue() == content.getInt(at)",
+                        "true"),
+                defect(
+                        "a truncation leaves its entries valid",
+                        "PartitionLog",
+                        "journal.release();\n            truncation.truncateTo(",
+                        "truncation.truncateTo("),
+                defect(
+                        "an append behind an unsynced one is confirmed",
+                        "JournalState",
+                        " || next.startOffset() > end",
+                        ""),
+                defect(
+                        "files are recycled after a failed segment sync",
+                        "journal.JournalUpkeep",
+                        "failure == null ? recycle() : failure",
+                        "recycle()"),
+                defect(
+                        "a failed journal sync is retried",
+                        "journal.JournalFile",
+                        "file.sync();",
+                        "try { file.sync(); } catch (IOException e) { file.sync(); }"));
+    }
+
+    private static Arguments defect(String name, String className, String from, String to) {
+        return Arguments.of(name, new Mutant.Change(className, from, to));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("defects")
+    void findsPlantedDefect(String name, Mutant.Change change) throws IOException, ReflectiveOperationException {
+        LongPredicate fails =
+                new Mutant("io.rowlock.log", change).create(MutantJournalHistory.class, LongPredicate.class);
+        assertThat(LongStream.range(0, DEFAULT_SEEDS).filter(fails).findFirst())
+                .as(name)
+                .isPresent();
+    }
+}
