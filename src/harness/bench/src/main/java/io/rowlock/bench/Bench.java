@@ -1,5 +1,7 @@
 package io.rowlock.bench;
 
+import io.rowlock.bench.comparison.Tuning;
+
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.comparison.ComparisonOptions;
 import io.rowlock.bench.comparison.SideBySide;
@@ -39,7 +41,8 @@ public final class Bench {
                 case "security" -> SecurityBenchmark.run(rest);
                 case "sync" -> SyncBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
-                case "--help" -> System.out.print(usage());
+                case "tune" -> Tuning.run(rest);
+ case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
             }
         } catch (UsageException e) {
@@ -52,6 +55,7 @@ public final class Bench {
         return String.join(
                 "\n",
                 ComparisonOptions.USAGE,
+Tuning.USAGE,
                 OffsetTableBenchmark.USAGE,
                 IdleGroupsBenchmark.USAGE,
                 FailoverBenchmark.USAGE,

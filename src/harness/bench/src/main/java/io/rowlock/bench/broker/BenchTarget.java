@@ -1,5 +1,10 @@
 package io.rowlock.bench.broker;
 
+import java.util.Arrays;
+import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.bench.machine.SlowSync;
+import io.rowlock.testkit.wait.Wait;
+
 import io.rowlock.bench.floor.BareProcess;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.bench.workload.BenchCase;
@@ -55,7 +60,7 @@ public record BenchTarget(
         Closer closer)
         implements AutoCloseable {
     /** With its default delay of 1 minute, Kafka would retain more deleted data than Rowlock, which deletes at once. */
-    private static final Map<String, String> KAFKA_SETTINGS = Map.of("log.segment.delete.delay.ms", "1000");
+    private static final Map<String, String> KAFKA_SETTINGS = Map.of("log.segment.delete.delay.ms", "200");
 
     /** Kafka keeps a file open for each partition, and exits at the open-file limit, which 20,000 partitions reach. */
     private static final int KAFKA_PARTITIONS_MAX = 10_000;
@@ -73,18 +78,22 @@ public record BenchTarget(
         void close();
     }
 
-    public static BenchTarget rowlock(BenchCase each) {
+    public static BenchTarget rowlock(BenchCase each, NodeVariant variant) {
         Map<String, String> settings =
                 each.fsync() == FsyncMode.NEITHER ? Map.of("rowlock.log.durability", "replicated") : Map.of();
-        List<String> jvmOptions = jvmOptions(each.workload().launch().heap(), each.workload());
+        List<String> jvmOptions = new ArrayList<>(jvmOptions(each.workload().launch().heap(), each.workload()));
+jvmOptions.addAll(variant.jvmOptions());
         if (each.workload().launch() == LaunchMode.IMAGE) {
             return installed(freshHome(each.name() + "-rowlock"), jvmOptions);
         }
         if (each.nodes() == 1) {
-            return rowlock(each.name(), jvmOptions, settings);
+            RowlockProcess node = RowlockProcess.in(freshHome(each.name() + "-rowlock"), jvmOptions, settings);
+variant.applyTo(node);
+return withDisk(each, node, () -> started(node));
         }
         RowlockCluster cluster =
                 RowlockCluster.direct(freshHome(each.name() + "-rowlock"), each.nodes(), jvmOptions, id -> settings);
+cluster.nodes().forEach(variant::applyTo);
         cluster.start();
         return new BenchTarget(
                 "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
@@ -128,7 +137,7 @@ public record BenchTarget(
             if (each.workload().launch() == LaunchMode.IMAGE) {
                 broker.useJava(imageJava());
             }
-            return started(name, broker, topicConfigs);
+            return withDisk(each, broker, () -> started(name, broker, topicConfigs));
         }
         Map<String, String> all = new HashMap<>(topicConfigs);
         all.putAll(MIN_ISR_2);
@@ -170,11 +179,28 @@ public record BenchTarget(
     }
 
     public static BenchTarget rowlock(String caseName, Map<String, String> settings) {
-        return rowlock(caseName, LaunchMode.SAME_HEAP.heap(), settings);
+        return started(RowlockProcess.in(freshHome(caseName + "-rowlock"), LaunchMode.SAME_HEAP.heap(), settings));
     }
 
-    private static BenchTarget rowlock(String caseName, List<String> jvmOptions, Map<String, String> settings) {
-        RowlockProcess node = RowlockProcess.in(freshHome(caseName + "-rowlock"), jvmOptions, settings);
+    /** Starts a single broker, with slow syncs if the case has them. */
+    private static BenchTarget withDisk(BenchCase each, ServerProcess server, Supplier<BenchTarget> start) {
+        if (each.fsync() != FsyncMode.SLOW) {
+            return start.get();
+        }
+        SlowSync slowSync = new SlowSync();
+        server.setEnvironment("LD_PRELOAD", slowSync.library());
+        BenchTarget target = start.get();
+        try {
+            slowSync.checkLoaded(server.pid());
+            target.postmaster.get().ifPresent(postgres -> slowSync.checkLoaded(postgres.pid()));
+            return target;
+        } catch (RuntimeException e) {
+            target.close();
+            throw e;
+        }
+    }
+
+    private static BenchTarget started(RowlockProcess node) {
         node.start();
         return new BenchTarget("Rowlock", List.of(node), node::postmaster, Map.of(), node::close);
     }
@@ -225,6 +251,22 @@ public record BenchTarget(
         callAdmin("delete " + topic, admin -> admin.deleteTopics(List.of(topic)).all());
     }
 
+    /** Deletes a topic, and waits until the brokers and the file system have finished with its files. */
+    public void deleteTopicAndFiles(String topic) {
+        deleteTopic(topic);
+        Wait.await(name + " deletes the files of " + topic)
+                .until(() -> servers.stream()
+                        .flatMap(server -> Stream.ofNullable(server.dataDirectory().toFile().list()))
+                        .flatMap(Arrays::stream)
+                        .noneMatch(file -> file.startsWith(topic + "-")));
+        syncFileSystem();
+    }
+
+    /** Writes all dirty pages of the brokers' file system to disk. */
+    public void syncFileSystem() {
+        CommandResult.of(List.of("sync", "--file-system", server().dataDirectory().toString()), "").expectSuccess();
+    }
+
     /** One small record to each partition. */
     public void writeToEach(String topic, int partitions) {
         try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
@@ -267,6 +309,11 @@ public record BenchTarget(
         return servers.stream()
                 .mapToDouble(server -> CpuTime.ofProcess(server.pid()))
                 .sum();
+    }
+
+    /** Returns the part of {@link #brokerCpuSeconds} that the JIT compilers used. */
+    public double jitCpuSeconds() {
+        return servers.stream().mapToDouble(server -> CpuTime.ofCompilers(server.pid())).sum();
     }
 
     /** Returns the CPU seconds of PostgreSQL so far, or 0 without one. */

@@ -4,6 +4,7 @@ package io.rowlock.bench.broker;
 public enum FsyncMode {
     NEITHER("neither syncs"),
     ROWLOCK("defaults (Rowlock syncs)"),
+    SLOW("defaults, with 2 ms added to each sync"),
     BOTH("both sync");
 
     private final String title;

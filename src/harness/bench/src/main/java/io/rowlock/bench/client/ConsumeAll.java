@@ -15,11 +15,17 @@ public final class ConsumeAll {
 
     /** @param arguments bootstrap servers, topic, number of partitions, number of records */
     public static void main(String... arguments) {
-        List<TopicPartition> partitions = IntStream.range(0, Integer.parseInt(arguments[2]))
-                .mapToObj(p -> new TopicPartition(arguments[1], p))
+        long records = Long.parseLong(arguments[3]);
+        double seconds = seconds(arguments[0], arguments[1], Integer.parseInt(arguments[2]), records);
+        System.out.printf("consumed %d records in %.6f s%n", records, seconds);
+    }
+
+    /** Reads {@code wanted} records in this JVM, and returns the seconds that it took. */
+    public static double seconds(String bootstrap, String topic, int partitionCount, long wanted) {
+        List<TopicPartition> partitions = IntStream.range(0, partitionCount)
+                .mapToObj(p -> new TopicPartition(topic, p))
                 .toList();
-        long wanted = Long.parseLong(arguments[3]);
-        Map<String, Object> config = Map.of("bootstrap.servers", arguments[0], "enable.auto.commit", false);
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "enable.auto.commit", false);
         try (Consumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(partitions);
@@ -34,8 +40,7 @@ public final class ConsumeAll {
                 }
                 records += polled;
             }
-            double seconds = (System.nanoTime() - begin) / 1e9;
-            System.out.printf("consumed %d records in %.6f s%n", records, seconds);
+            return (System.nanoTime() - begin) / 1e9;
         }
     }
 }

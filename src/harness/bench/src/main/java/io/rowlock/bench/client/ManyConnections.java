@@ -59,14 +59,18 @@ public final class ManyConnections {
 
     /** A batch for partition 0, with the length of the request in front. */
     public static ByteBuffer request(String topic) {
-        SimpleRecord[] records = IntStream.range(0, BATCH_RECORDS)
-                .mapToObj(i -> new SimpleRecord(System.currentTimeMillis(), new byte[RECORD_BYTES]))
+        return request(topic, 0, BATCH_RECORDS, RECORD_BYTES);
+    }
+
+    static ByteBuffer request(String topic, int partition, int count, int recordBytes) {
+        SimpleRecord[] records = IntStream.range(0, count)
+                .mapToObj(i -> new SimpleRecord(System.currentTimeMillis(), new byte[recordBytes]))
                 .toArray(SimpleRecord[]::new);
         TopicProduceDataCollection topics = new TopicProduceDataCollection();
         topics.add(new TopicProduceData()
                 .setName(topic)
                 .setPartitionData(List.of(new PartitionProduceData()
-                        .setIndex(0)
+                        .setIndex(partition)
                         .setRecords(MemoryRecords.withRecords(Compression.NONE, records)))));
         ByteBuffer body = ProduceRequest.builder(new ProduceRequestData()
                         .setAcks((short) -1)
@@ -78,6 +82,14 @@ public final class ManyConnections {
                 .putInt(body.remaining())
                 .put(body)
                 .flip();
+    }
+
+    /** Checks the response to a {@link #request}, without its length. */
+    static void checkAccepted(ByteBuffer response) throws IOException {
+        AbstractResponse parsed = AbstractResponse.parseResponse(response, HEADER);
+        if (!parsed.errorCounts().equals(Map.of(Errors.NONE, 1))) {
+            throw new IOException("the broker rejected a batch: " + parsed);
+        }
     }
 
     private static final class Connection {
@@ -142,11 +154,7 @@ public final class ManyConnections {
         if (received.position() < 4 || received.position() < 4 + received.getInt(0)) {
             return false;
         }
-        received.flip().position(4);
-        ProduceResponse answer = (ProduceResponse) AbstractResponse.parseResponse(received, HEADER);
-        if (!answer.errorCounts().equals(Map.of(Errors.NONE, 1))) {
-            throw new IOException("the broker rejected a batch: " + answer);
-        }
+        checkAccepted(received.flip().position(4));
         received.clear();
         unacknowledged--;
         return true;

@@ -36,7 +36,7 @@ public final class OpenLoop {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final String bootstrap;
-    private final TopicPartition partition;
+    private final String topic;
     private final long nanosBetween;
     private final int warmUp;
     private final int records;
@@ -44,26 +44,37 @@ public final class OpenLoop {
 
     private OpenLoop(String bootstrap, String topic, int rate, int warmUp, int records) {
         this.bootstrap = bootstrap;
-        this.partition = new TopicPartition(topic, 0);
+        this.topic = topic;
         this.nanosBetween = 1_000_000_000L / rate;
         this.warmUp = warmUp;
         this.records = records;
     }
 
-    /** @param arguments bootstrap servers, topic with one partition, records per second, how many are not counted, records in all, consumers */
-    public static void main(String... arguments) throws InterruptedException, ExecutionException {
-        OpenLoop loop = new OpenLoop(
+    /** @param arguments bootstrap servers, topic, records per second, how many are not counted, records in all, consumers */
+    public static void main(String... arguments) {
+        Histogram latencies = latencies(
                 arguments[0],
                 arguments[1],
                 Integer.parseInt(arguments[2]),
                 Integer.parseInt(arguments[3]),
-                Integer.parseInt(arguments[4]));
-        Histogram latencies = loop.run(Integer.parseInt(arguments[5]));
+                Integer.parseInt(arguments[4]), Integer.parseInt(arguments[5]));
         StringBuilder line = new StringBuilder("latencies in ms:");
         for (double percentile : PERCENTILES) {
             line.append(' ').append(latencies.getValueAtPercentile(percentile) / 1e6);
         }
         System.out.println(line);
+    }
+
+    /** Runs the clients in this JVM, and returns the latencies in nanoseconds of all but the first {@code warmUp} records. */
+    public static Histogram latencies(String bootstrap, String topic, int rate, int warmUp, int records, int consumers) {
+        try {
+            return new OpenLoop(bootstrap, topic, rate, warmUp, records).run(consumers);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a client of " + topic + " failed", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
     }
 
     private Histogram run(int consumers) throws InterruptedException, ExecutionException {
@@ -93,7 +104,7 @@ public final class OpenLoop {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "acks", "all", "client.id", CLIENT_ID);
         try (Producer<byte[], byte[]> producer =
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
-            producer.partitionsFor(partition.topic());
+            producer.partitionsFor(topic);
             long begin = System.nanoTime();
             for (int i = 0; i < records; i++) {
                 long due = begin + i * nanosBetween;
@@ -103,7 +114,7 @@ public final class OpenLoop {
                 byte[] value =
                         ByteBuffer.allocate(RECORD_BYTES).putInt(i).putLong(due).array();
                 Future<RecordMetadata> unused =
-                        producer.send(new ProducerRecord<>(partition.topic(), value), (metadata, e) -> {
+                        producer.send(new ProducerRecord<>(topic, value), (metadata, e) -> {
                             if (e != null) {
                                 sendFailure.set(e);
                             }
@@ -121,9 +132,12 @@ public final class OpenLoop {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "enable.auto.commit", false);
         Consumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(List.of(partition));
-        consumer.seekToBeginning(List.of(partition));
-        consumer.position(partition);
+        List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
+                .map(info -> new TopicPartition(topic, info.partition()))
+                .toList();
+        consumer.assign(partitions);
+        consumer.seekToEnd(partitions);
+        partitions.forEach(consumer::position);
         return consumer;
     }
 

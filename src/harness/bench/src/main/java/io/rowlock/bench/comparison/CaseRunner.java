@@ -1,32 +1,33 @@
 package io.rowlock.bench.comparison;
 
-import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.measure.CpuCategory;
-import io.rowlock.bench.measure.CpuUsage;
-import io.rowlock.bench.measure.Profiler;
-import io.rowlock.bench.workload.BenchCase;
-import io.rowlock.bench.workload.BenchWorkload;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
+import io.rowlock.bench.workload.BenchCase;
+import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.workload.BenchWorkload;
+import io.rowlock.bench.measure.CpuUsage;
+import java.time.Duration;
 import java.util.function.Function;
-
-/** Runs cases on one broker. Each run gets a new topic, and starts when the broker is idle. Not thread-safe. */
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import io.rowlock.bench.measure.Profiler;
+import io.rowlock.bench.report.Spread;
+import java.util.function.Supplier;
+/**
+ * Runs cases on one broker. A run starts when the broker is idle. Its topic is deleted afterwards, so that the page
+ * cache does not grow, and no write-back disturbs the next run. Not thread-safe.
+ */
 final class CaseRunner implements AutoCloseable {
-    /**
-     * The number of topics that are retained after their runs. A virtual machine may return the page cache of a deleted
-     * topic to its host, and getting it back costs the next run several times as much as its writes.
-     */
-    private static final int RETAINED_TOPICS = 8;
-
-    /** Topics with more partitions are deleted at once, because they would load the broker during later runs. */
-    private static final int RETAINED_PARTITIONS_MAX = 100;
-
     /** The JIT recompiles code for the second client and topic, and partly for the third. */
     private static final int RUNS_TO_WARM_UP = 3;
 
+    /** A broker is warm when its JIT compilers take less than this share of its CPU time in a run. */
+    private static final double WARM_JIT_SHARE = 0.05;
+
     private final BenchTarget target;
-    private final Deque<String> retainedTopics = new ArrayDeque<>();
+    private @Nullable String topic;
+    private double jitShare;
     private int runs;
 
     CaseRunner(BenchTarget target) {
@@ -34,51 +35,79 @@ final class CaseRunner implements AutoCloseable {
     }
 
     /**
-     * Does at least one discarded run. A new broker gets more, and a cluster most, because each node sees only part of
-     * the requests.
+     * Does discarded runs until the broker is warm.
+     *
+     * @param limit the time after which no further run starts. New brokers get that time once more for each node
      */
-    void warmUp(BenchCase each, double scale) {
+    void warmUp(BenchCase each, double scale, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos() * (runs == 0 ? 1 + each.nodes() : 1);
         do {
-            var unused = run(each, scale);
-        } while (runs < RUNS_TO_WARM_UP * each.nodes());
+            var unused = run(each, scale, "warm-up", Supplier::get);
+        } while (runs < RUNS_TO_WARM_UP || (jitShare > WARM_JIT_SHARE && System.nanoTime() < end));
     }
 
     /** Returns the measures of one run, or NaNs if the broker cannot run the case. */
     double[] run(BenchCase each, double scale) {
-        return onNewTopic(each, scale, topic -> each.workload().run(target, topic, scale));
+        return run(each, scale, "run", Supplier::get);
     }
 
-    /** A run under the profiler; the samples of each {@link CpuCategory}. */
-    double[] profile(BenchCase each, double scale) {
-        return onNewTopic(
-                each,
-                scale,
-                topic -> CpuCategory.samples(Profiler.stacks(
-                        target, each.name(), () -> each.workload().run(target, topic, scale))));
+    /** Does a run under the profiler, and returns its stacks. */
+    List<String> profile(BenchCase each, double scale) {
+        List<String> stacks = new ArrayList<>();
+        var unused = run(each, scale, "profile", work -> {
+            stacks.addAll(Profiler.stacks(target, each.name(), work::get));
+            return new double[0];
+        });
+        return stacks;
     }
 
-    private double[] onNewTopic(BenchCase each, double scale, Function<String, double[]> run) {
+    private double[] run(BenchCase each, double scale, String kind, Function<Supplier<double[]>, double[]> invoker) {
         BenchWorkload work = each.workload();
-        String topic = "bench-" + runs++;
+        runs++;
         if (target.servers().isEmpty()) {
             return work.measures().stream().mapToDouble(measure -> Double.NaN).toArray();
         }
-        target.createTopic(topic, work.partitions());
-        work.prepare(target, topic, scale);
+        long begin = System.nanoTime();
+        String name = preparedTopic(work, scale);
         CpuUsage.awaitQuiet(target);
-        double[] measured = run.apply(topic);
-        System.err.println(each.name() + " " + target.name() + " " + Arrays.toString(measured));
-        if (work.partitions() > RETAINED_PARTITIONS_MAX) {
-            target.deleteTopic(topic);
-            SideBySide.settle();
-        } else {
-            retainedTopics.add(topic);
+        double jit = target.jitCpuSeconds();
+        double cpu = target.brokerCpuSeconds();
+        double[] measured = invoker.apply(() -> work.run(target, name, scale));
+        jitShare = (target.jitCpuSeconds() - jit) / (target.brokerCpuSeconds() - cpu);
+        if (!work.reusesTopic()) {
+            deleteTopic();
         }
-        if (retainedTopics.size() > RETAINED_TOPICS) {
-            target.deleteTopic(retainedTopics.remove());
-        }
-        CpuUsage.awaitQuiet(target);
+        System.err.printf(
+                Locale.ROOT,
+                "%s %s %s %s, JIT %.0f %%, %.1f s%n",
+                each.name(),
+                target.name(),
+                kind,
+                Arrays.stream(measured).mapToObj(Spread::number).toList(),
+                100 * jitShare,
+                (System.nanoTime() - begin) / 1e9);
         return measured;
+    }
+
+    private String preparedTopic(BenchWorkload work, double scale) {
+        if (topic == null) {
+            String name = "bench-" + runs;
+            target.createTopic(name, work.partitions());
+            work.prepare(target, name, scale);
+            if (work.reusesTopic()) {
+                target.syncFileSystem();
+            }
+            topic = name;
+        }
+        return topic;
+    }
+
+    /** Deletes the current topic, if there is one. Call it at the end of a case. */
+    void deleteTopic() {
+        if (topic != null) {
+            target.deleteTopicAndFiles(topic);
+            topic = null;
+        }
     }
 
     @Override

@@ -36,6 +36,7 @@ public record ComparisonOptions(
 
               --cases a,b     which rows (default: all):
             %s
+              --quick         only the cases defaults-* and unsynced-1k; implies --anew
               --pairs n       measured runs of each, after a warm-up (default 5)
               --scale x       multiplies the number of records (default 1)
               --file path     stores finished runs, so that the same command resumes after an interruption
@@ -48,7 +49,8 @@ public record ComparisonOptions(
             .collect(Collectors.joining("\n")));
 
     static ComparisonOptions parse(String... arguments) {
-        List<BenchCase> cases = BenchCase.ALL;
+        List<BenchCase> cases = null;
+boolean quick = false;
         int pairs = 5;
         double scale = 1;
         Path file = null;
@@ -67,7 +69,8 @@ public record ComparisonOptions(
                     docs = true;
                     file = ResultsPage.RUNS;
                 }
-                case "--anew" -> anew = true;
+                case "--quick" -> quick = true;
+case "--anew" -> anew = true;
                 case "--self-check" -> selfCheck = true;
                 default -> throw new UsageException("unknown option " + option);
             }
@@ -76,10 +79,13 @@ public record ComparisonOptions(
             throw new UsageException(
                     "--anew with --pairs 0 would discard runs and measure none. Remove one of the options");
         }
-        return new ComparisonOptions(cases, pairs, scale, file, docs, anew, selfCheck);
+        if (cases == null) {
+cases = quick ? BenchCase.QUICK : BenchCase.ALL;
+}
+return new ComparisonOptions(cases, pairs, scale, file, docs, anew || (quick && pairs > 0), selfCheck);
     }
 
-    private static List<BenchCase> casesNamed(String names) {
+    static List<BenchCase> casesNamed(String names) {
         return Arrays.stream(names.split(",")).map(BenchCase::named).toList();
     }
 }

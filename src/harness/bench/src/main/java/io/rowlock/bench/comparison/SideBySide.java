@@ -1,5 +1,11 @@
 package io.rowlock.bench.comparison;
 
+import org.apache.kafka.common.utils.internals.AppInfoParser;
+import io.rowlock.bench.measure.CpuCategory;
+import java.time.Duration;
+import io.rowlock.bench.broker.NodeVariant;
+import io.rowlock.bench.machine.WarmMemory;
+
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.report.ComparisonTable;
 import io.rowlock.bench.report.FinishedRuns;
@@ -23,6 +29,10 @@ import java.util.Map;
  */
 public final class SideBySide implements AutoCloseable {
     private static final long SETTLE_MILLIS = 2_000;
+private static final Duration WARM_UP = Duration.ofSeconds(10);
+
+/** Covers the heaps of 6 brokers, and the page cache of a run. */
+private static final long WARM_MEBIBYTES = 8_192;
 
     private final ComparisonOptions options;
     private final FinishedRuns finished;
@@ -48,7 +58,8 @@ public final class SideBySide implements AutoCloseable {
         System.out.println(
                 ComparisonTable.head(options.selfCheck() ? "Apache Kafka again" : "Rowlock", "Apache Kafka"));
         List<String> failed = new ArrayList<>();
-        for (List<BenchCase> sharing : BenchCase.bySetup(options.cases())) {
+        try (WarmMemory memory = options.pairs() > 0 ? WarmMemory.of(WARM_MEBIBYTES) : null) {
+        for (List<BenchCase> sharing : BenchCase.bySetup(BenchCase.runnable(options.cases()))) {
             try (SideBySide brokers = new SideBySide(options, finished)) {
                 for (BenchCase each : sharing) {
                     if (!brokers.report(each)) {
@@ -56,6 +67,7 @@ public final class SideBySide implements AutoCloseable {
                     }
                 }
             }
+        }
         }
         if (!failed.isEmpty()) {
             throw new IllegalStateException("failed: " + failed);
@@ -84,13 +96,13 @@ public final class SideBySide implements AutoCloseable {
     }
 
     private static String machine() throws IOException {
-        return "%d processors (%s), %s %s, JVM %s"
+        return "%d processors (%s), %s %s, JVM %s, Apache Kafka %s"
                 .formatted(
                         Runtime.getRuntime().availableProcessors(),
                         processor(),
                         System.getProperty("os.name"),
                         System.getProperty("os.version"),
-                        System.getProperty("java.vm.version"));
+                        System.getProperty("java.vm.version"), AppInfoParser.getVersion());
     }
 
     private static String processor() throws IOException {
@@ -107,6 +119,7 @@ public final class SideBySide implements AutoCloseable {
         try {
             measure(each, series);
             profile(each);
+running.values().forEach(CaseRunner::deleteTopic);
         } catch (IllegalStateException e) {
             // Continue with the other cases on new brokers. Repeating the command retries this one.
             e.printStackTrace();
@@ -128,7 +141,7 @@ public final class SideBySide implements AutoCloseable {
             sides.add(Side.FLOOR);
         }
         sides.removeIf(side -> runs(series, side) >= options.pairs());
-        sides.forEach(side -> runner(side, each).warmUp(each, options.scale()));
+        sides.forEach(side -> runner(side, each).warmUp(each, options.scale(), WARM_UP));
         for (int round = 0; round < options.pairs(); round++) {
             for (Side side : sides) {
                 if (runs(series, side) == round) {
@@ -148,10 +161,10 @@ public final class SideBySide implements AutoCloseable {
                 && PairedRuns.runs(each.profileSeries(), options.scale(), finished)
                         .isEmpty()) {
             CaseRunner rowlock = runner(Side.LEFT, each);
-            rowlock.warmUp(each, options.scale());
+            rowlock.warmUp(each, options.scale(), WARM_UP);
             finished.add(
                     each.profileSeries(),
-                    PairedRuns.withScale(options.scale(), rowlock.profile(each, options.scale())));
+                    PairedRuns.withScale(options.scale(), CpuCategory.samples(rowlock.profile(each, options.scale()))));
         }
     }
 
@@ -165,7 +178,7 @@ public final class SideBySide implements AutoCloseable {
 
     private BenchTarget start(Side side, BenchCase each) {
         return switch (side) {
-            case LEFT -> options.selfCheck() ? BenchTarget.kafka(each, "again") : BenchTarget.rowlock(each);
+            case LEFT -> options.selfCheck() ? BenchTarget.kafka(each, "again") : BenchTarget.rowlock(each, NodeVariant.packaged());
             case RIGHT -> BenchTarget.kafka(each, "Kafka");
             case FLOOR -> BenchTarget.bare(each);
         };

@@ -29,13 +29,17 @@ public enum CpuCategory {
     public static double[] samples(List<String> stacks) {
         double[] samples = new double[values().length];
         for (String line : stacks) {
-            int first = 0;
-            while (!values()[first].frames.matcher(line).find()) {
-                first++;
-            }
-            samples[first] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
+samples[of(line).ordinal()] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
         }
         return samples;
+    }
+
+    static CpuCategory of(String stack) {
+        return Arrays.stream(values()).filter(each -> each.frames.matcher(stack).find()).findFirst().orElseThrow();
+    }
+
+    String title() {
+        return title;
     }
 
     /** Returns the column titles, in declaration order. */

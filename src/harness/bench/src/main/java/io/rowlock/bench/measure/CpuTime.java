@@ -1,5 +1,8 @@
 package io.rowlock.bench.measure;
 
+import java.util.Arrays;
+import java.io.File;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,20 +38,42 @@ public final class CpuTime {
                 + ended;
     }
 
-    /** The numbers after the command name, which is in parentheses and may hold anything. A process that has just ended counts as zeros. */
+    /** Seconds of a JVM's running JIT compiler threads. */
+    public static double ofCompilers(long pid) {
+        return Stream.ofNullable(new File("/proc/" + pid + "/task").listFiles())
+                .flatMap(Arrays::stream)
+                .map(thread -> stat(thread.toPath()))
+                .filter(line -> line.contains(" CompilerThre"))
+                .map(CpuTime::fields)
+                .mapToDouble(fields -> (fields[USER] + fields[SYSTEM]) / TICKS_PER_SECOND)
+                .sum();
+    }
+
     private static long[] fields(long pid) {
-        try {
-            String line = Files.readString(Path.of("/proc/" + pid + "/stat"));
+        return fields(stat(Path.of("/proc/" + pid)));
+    }
+
+    /** The numbers after the command name, which is in parentheses and may hold anything. An empty line counts as zeros. */
+    private static long[] fields(String line) {
+        long[] numbers = new long[CHILDREN_SYSTEM + 1];
+        if (!line.isEmpty()) {
             String[] words = line.substring(line.lastIndexOf(')') + 2).split(" ");
-            long[] numbers = new long[CHILDREN_SYSTEM + 1];
             for (int i = USER; i <= CHILDREN_SYSTEM; i++) {
                 numbers[i] = Long.parseLong(words[i]);
             }
-            return numbers;
-        } catch (NoSuchFileException e) {
-            return new long[CHILDREN_SYSTEM + 1];
+        }
+        return numbers;
+    }
+
+    /** Returns the status line of a process or thread, or an empty line if it has just ended. */
+    private static String stat(Path directory) {
+        try {
+            return Files.readString(directory.resolve("stat"));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the CPU time of " + pid, e);
+            if (Files.exists(directory)) {
+                throw new UncheckedIOException("cannot read the CPU time in " + directory, e);
+            }
+            return "";
         }
     }
 }

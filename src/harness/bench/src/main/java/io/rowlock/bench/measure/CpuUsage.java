@@ -10,8 +10,8 @@ import io.rowlock.bench.comparison.SideBySide;
  * @param postgres of its PostgreSQL, or 0 without one
  */
 public record CpuUsage(double broker, double postgres) {
-    private static final long POLL_MILLIS = 250;
-    private static final int POLLS_MAX = 240;
+    private static final long POLL_MILLIS = 150;
+    private static final int POLLS_MAX = 400;
 
     /** The share of one CPU below which a broker counts as idle. */
     private static final double QUIET_SHARE = 0.15;

@@ -1,5 +1,9 @@
 package io.rowlock.bench.workload;
 
+import java.util.ArrayList;
+import io.rowlock.bench.machine.CCompiler;
+import java.util.stream.Stream;
+
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.FsyncMode;
 import io.rowlock.bench.broker.LaunchMode;
@@ -21,8 +25,20 @@ import java.util.stream.Collectors;
 public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload workload, boolean floor) {
     private static final int KIB = 1_024;
 
-    /** All cases, in the order of the results table. */
-    public static final List<BenchCase> ALL = List.of(
+    /** The cases of {@code --quick}, which lead the docs. All but the last run both brokers at their defaults. */
+    public static final List<BenchCase> QUICK = List.of(
+            single("defaults-1k", FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 800_000)),
+            single("defaults-100b", FsyncMode.ROWLOCK, new StockProduceWorkload(100, 12, 4_000_000)),
+            single("defaults-1000", FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 1_000, 500_000)),
+            new BenchCase("defaults-replicated", 3, FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 300_000), false),
+            new BenchCase("defaults-latency", 3, FsyncMode.ROWLOCK, new LatencyWorkload(5_000, 12), false),
+            single("defaults-consume", FsyncMode.ROWLOCK, new StockConsumeWorkload(KIB, 500_000, 5)),
+            single("defaults-peak", FsyncMode.ROWLOCK, new PeakWorkload(10_000_000)),
+            single("defaults-slow-sync", FsyncMode.SLOW, new StockProduceWorkload(KIB, 12, 500_000)),
+            single("unsynced-1k", FsyncMode.NEITHER, new StockProduceWorkload(KIB, 1, 600_000)));
+
+    /** The other cases, in the order of the full results. */
+    public static final List<BenchCase> FURTHER = List.of(
             produce("produce-1k", KIB, 1, 1_000_000, FsyncMode.NEITHER).withFloor(),
             produce("synced-against-unsynced", KIB, 1, 1_000_000, FsyncMode.ROWLOCK)
                     .withFloor(),
@@ -76,6 +92,21 @@ public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload w
             single("idle", FsyncMode.ROWLOCK, new IdleWorkload(LaunchMode.GROWING_HEAP))
                     .withFloor(),
             single("idle-whole-heap", FsyncMode.ROWLOCK, new IdleWorkload(LaunchMode.SAME_HEAP)));
+
+    public static final List<BenchCase> ALL = Stream.concat(QUICK.stream(), FURTHER.stream()).toList();
+
+    /** Leaves out the cases that this machine cannot run, with a message for each. */
+    public static List<BenchCase> runnable(List<BenchCase> cases) {
+        List<BenchCase> runnable = new ArrayList<>();
+        for (BenchCase each : cases) {
+            if (each.fsync == FsyncMode.SLOW && !CCompiler.isInstalled()) {
+                System.err.println("Skipping " + each.name + ": it needs a C compiler. Install cc.");
+            } else {
+                runnable.add(each);
+            }
+        }
+        return runnable;
+    }
 
     /** @throws UsageException if there is none */
     public static BenchCase named(String name) {

@@ -30,10 +30,15 @@ public interface BenchWorkload {
     /**
      * Does one run, and returns its measures.
      *
-     * @param topic a new topic
+     * @param topic a prepared topic
      * @param scale the factor for the amount of work
      */
     double[] run(BenchTarget target, String topic, double scale);
+
+    /** Whether all runs of a case share one topic, which is then prepared once. */
+    default boolean reusesTopic() {
+        return false;
+    }
 
     /** How the brokers are started. */
     default LaunchMode launch() {

@@ -27,7 +27,7 @@ import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 class MeasuringTest {
-    private static final BenchCase ONE_KIB = BenchCase.ALL.get(0);
+    private static final BenchCase ONE_KIB = BenchCase.named("produce-1k");
 
     @Test
     void theMedianIsTheMiddleOrBetweenTheTwoMiddles() {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class ResultsPageTest {
-    private static final BenchCase FIRST = BenchCase.ALL.get(0);
+    private static final BenchCase FIRST = BenchCase.named("produce-1k");
 
     @Test
     void docsMatchTheStoredRuns() throws IOException {

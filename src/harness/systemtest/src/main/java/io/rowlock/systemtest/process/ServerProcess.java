@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
     private static final int TAIL_CHARS = 12_000;
 
     private final Path home;
+    private final Map<String, String> environment = new HashMap<>();
     private @Nullable Process process;
 
     /** @param home a directory for this server alone, which holds its data and output */
@@ -67,6 +70,11 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
         awaitServing();
     }
 
+    /** Sets an environment variable, from the next start on. */
+    public final void setEnvironment(String name, String value) {
+        environment.put(name, value);
+    }
+
     /** Starts the process and returns at once. */
     public final void launch() {
         if (isAlive()) {
@@ -74,8 +82,9 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
         }
         prepare();
         try {
-            process = new ProcessBuilder(command())
-                    .directory(home.toFile())
+            ProcessBuilder builder = new ProcessBuilder(command());
+            builder.environment().putAll(environment);
+            process = builder.directory(home.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             home.resolve("stdout.log").toFile()))
                     .redirectError(ProcessBuilder.Redirect.appendTo(

@@ -1,0 +1,52 @@
+package io.rowlock.bench.client;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.clients.producer.Callback;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import java.util.Random;
+import org.apache.kafka.clients.producer.RecordMetadata;
+/** Produces with Kafka's producer at its defaults, in this JVM, so that the client stays warm between runs. */
+public final class StockProducer implements AutoCloseable {
+    private final Producer<byte[], byte[]> producer;
+    private final String topic;
+    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+
+    /** Connects, and fetches the topic's metadata. */
+    public StockProducer(String bootstrap, String topic) {
+        this.producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(), new ByteArraySerializer());
+        this.topic = topic;
+        producer.partitionsFor(topic);
+    }
+
+    /** Sends records without keys as fast as possible, and returns the seconds until the last acknowledgement. */
+    public double send(int records, int recordBytes) {
+        byte[] value = new byte[recordBytes];
+        new Random(1).nextBytes(value);
+        Callback callback = (metadata, e) -> {
+            if (e != null) {
+                failure.set(e);
+            }
+        };
+        long begin = System.nanoTime();
+        for (int i = 0; i < records && failure.get() == null; i++) {
+            Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value), callback);
+        }
+        producer.flush();
+        if (failure.get() != null) {
+            throw new IllegalStateException("the broker rejected a record of " + topic, failure.get());
+        }
+        return (System.nanoTime() - begin) / 1e9;
+    }
+
+    @Override
+    public void close() {
+        producer.close();
+    }
+}
