@@ -1,19 +1,18 @@
 package io.rowlock.bench;
 
-import io.rowlock.bench.comparison.Tuning;
-
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.comparison.ComparisonOptions;
 import io.rowlock.bench.comparison.SideBySide;
+import io.rowlock.bench.comparison.Tuning;
 import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
+import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
-import io.rowlock.bench.sync.SyncBenchmark;
 import io.rowlock.bench.transaction.TransactionBenchmark;
 import java.io.IOException;
 import java.util.Arrays;
@@ -38,11 +37,11 @@ public final class Bench {
                 case "outbox" -> OutboxBenchmark.run(rest);
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
+                case "queues" -> QueueBenchmark.run(rest);
                 case "security" -> SecurityBenchmark.run(rest);
-                case "sync" -> SyncBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
                 case "tune" -> Tuning.run(rest);
- case "--help" -> System.out.print(usage());
+                case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
             }
         } catch (UsageException e) {
@@ -55,15 +54,15 @@ public final class Bench {
         return String.join(
                 "\n",
                 ComparisonOptions.USAGE,
-Tuning.USAGE,
+                Tuning.USAGE,
                 OffsetTableBenchmark.USAGE,
                 IdleGroupsBenchmark.USAGE,
                 FailoverBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
+                QueueBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
-                SyncBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
                 CompactionBenchmark.USAGE);
     }

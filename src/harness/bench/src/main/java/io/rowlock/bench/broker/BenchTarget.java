@@ -1,15 +1,12 @@
 package io.rowlock.bench.broker;
 
-import java.util.Arrays;
-import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.bench.machine.SlowSync;
-import io.rowlock.testkit.wait.Wait;
-
 import io.rowlock.bench.floor.BareProcess;
+import io.rowlock.bench.machine.SlowSync;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.bench.workload.BenchCase;
 import io.rowlock.bench.workload.BenchWorkload;
 import io.rowlock.bench.workload.CommitWorkload;
+import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ImageJava;
 import io.rowlock.systemtest.process.KafkaCluster;
 import io.rowlock.systemtest.process.KafkaProcess;
@@ -20,8 +17,10 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -41,6 +42,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
@@ -59,8 +61,17 @@ public record BenchTarget(
         Map<String, String> topicConfigs,
         Closer closer)
         implements AutoCloseable {
-    /** With its default delay of 1 minute, Kafka would retain more deleted data than Rowlock, which deletes at once. */
-    private static final Map<String, String> KAFKA_SETTINGS = Map.of("log.segment.delete.delay.ms", "200");
+    /**
+     * With its default delay of 1 minute, Kafka would retain more deleted data than Rowlock, which deletes at once. Its
+     * share groups need the other settings on a single broker.
+     */
+    private static final Map<String, String> KAFKA_SETTINGS = Map.of(
+            "log.segment.delete.delay.ms",
+            "200",
+            "share.coordinator.state.topic.replication.factor",
+            "1",
+            "share.coordinator.state.topic.min.isr",
+            "1");
 
     /** Kafka keeps a file open for each partition, and exits at the open-file limit, which 20,000 partitions reach. */
     private static final int KAFKA_PARTITIONS_MAX = 10_000;
@@ -81,19 +92,20 @@ public record BenchTarget(
     public static BenchTarget rowlock(BenchCase each, NodeVariant variant) {
         Map<String, String> settings =
                 each.fsync() == FsyncMode.NEITHER ? Map.of("rowlock.log.durability", "replicated") : Map.of();
-        List<String> jvmOptions = new ArrayList<>(jvmOptions(each.workload().launch().heap(), each.workload()));
-jvmOptions.addAll(variant.jvmOptions());
+        List<String> jvmOptions =
+                new ArrayList<>(jvmOptions(each.workload().launch().heap(), each.workload()));
+        jvmOptions.addAll(variant.jvmOptions());
         if (each.workload().launch() == LaunchMode.IMAGE) {
             return installed(freshHome(each.name() + "-rowlock"), jvmOptions);
         }
         if (each.nodes() == 1) {
             RowlockProcess node = RowlockProcess.in(freshHome(each.name() + "-rowlock"), jvmOptions, settings);
-variant.applyTo(node);
-return withDisk(each, node, () -> started(node));
+            variant.applyTo(node);
+            return withDisk(each, node, () -> started(node));
         }
         RowlockCluster cluster =
                 RowlockCluster.direct(freshHome(each.name() + "-rowlock"), each.nodes(), jvmOptions, id -> settings);
-cluster.nodes().forEach(variant::applyTo);
+        cluster.nodes().forEach(variant::applyTo);
         cluster.start();
         return new BenchTarget(
                 "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
@@ -256,7 +268,8 @@ cluster.nodes().forEach(variant::applyTo);
         deleteTopic(topic);
         Wait.await(name + " deletes the files of " + topic)
                 .until(() -> servers.stream()
-                        .flatMap(server -> Stream.ofNullable(server.dataDirectory().toFile().list()))
+                        .flatMap(server -> Stream.ofNullable(
+                                server.dataDirectory().toFile().list()))
                         .flatMap(Arrays::stream)
                         .noneMatch(file -> file.startsWith(topic + "-")));
         syncFileSystem();
@@ -264,7 +277,13 @@ cluster.nodes().forEach(variant::applyTo);
 
     /** Writes all dirty pages of the brokers' file system to disk. */
     public void syncFileSystem() {
-        CommandResult.of(List.of("sync", "--file-system", server().dataDirectory().toString()), "").expectSuccess();
+        CommandResult.of(
+                        List.of(
+                                "sync",
+                                "--file-system",
+                                server().dataDirectory().toString()),
+                        "")
+                .expectSuccess();
     }
 
     /** One small record to each partition. */
@@ -293,6 +312,15 @@ cluster.nodes().forEach(variant::applyTo);
                 admin -> admin.listConsumerGroupOffsets("nobody").all());
     }
 
+    public void setGroupConfig(String group, String key, String value) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        callAdmin(
+                "set " + key,
+                admin -> admin.incrementalAlterConfigs(Map.of(resource, List.of(set)))
+                        .all());
+    }
+
     private void callAdmin(String what, Function<Admin, KafkaFuture<?>> request) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap()))) {
             request.apply(admin).get();
@@ -313,7 +341,9 @@ cluster.nodes().forEach(variant::applyTo);
 
     /** Returns the part of {@link #brokerCpuSeconds} that the JIT compilers used. */
     public double jitCpuSeconds() {
-        return servers.stream().mapToDouble(server -> CpuTime.ofCompilers(server.pid())).sum();
+        return servers.stream()
+                .mapToDouble(server -> CpuTime.ofCompilers(server.pid()))
+                .sum();
     }
 
     /** Returns the CPU seconds of PostgreSQL so far, or 0 without one. */

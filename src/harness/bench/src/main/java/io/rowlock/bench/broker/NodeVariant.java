@@ -1,10 +1,11 @@
 package io.rowlock.bench.broker;
 
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.testkit.project.ProjectLayout;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.systemtest.process.RowlockProcess;
+
 /**
  * The build and the configuration of the Rowlock nodes under test.
  *

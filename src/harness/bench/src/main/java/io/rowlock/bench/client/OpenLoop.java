@@ -57,7 +57,8 @@ public final class OpenLoop {
                 arguments[1],
                 Integer.parseInt(arguments[2]),
                 Integer.parseInt(arguments[3]),
-                Integer.parseInt(arguments[4]), Integer.parseInt(arguments[5]));
+                Integer.parseInt(arguments[4]),
+                Integer.parseInt(arguments[5]));
         StringBuilder line = new StringBuilder("latencies in ms:");
         for (double percentile : PERCENTILES) {
             line.append(' ').append(latencies.getValueAtPercentile(percentile) / 1e6);
@@ -66,7 +67,8 @@ public final class OpenLoop {
     }
 
     /** Runs the clients in this JVM, and returns the latencies in nanoseconds of all but the first {@code warmUp} records. */
-    public static Histogram latencies(String bootstrap, String topic, int rate, int warmUp, int records, int consumers) {
+    public static Histogram latencies(
+            String bootstrap, String topic, int rate, int warmUp, int records, int consumers) {
         try {
             return new OpenLoop(bootstrap, topic, rate, warmUp, records).run(consumers);
         } catch (ExecutionException e) {
@@ -113,12 +115,11 @@ public final class OpenLoop {
                 }
                 byte[] value =
                         ByteBuffer.allocate(RECORD_BYTES).putInt(i).putLong(due).array();
-                Future<RecordMetadata> unused =
-                        producer.send(new ProducerRecord<>(topic, value), (metadata, e) -> {
-                            if (e != null) {
-                                sendFailure.set(e);
-                            }
-                        });
+                Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value), (metadata, e) -> {
+                    if (e != null) {
+                        sendFailure.set(e);
+                    }
+                });
             }
             producer.flush();
         }

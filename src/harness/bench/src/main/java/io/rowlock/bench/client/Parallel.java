@@ -1,11 +1,12 @@
 package io.rowlock.bench.client;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.List;
+
 /** Runs load clients on threads of this JVM. */
 public final class Parallel {
     private Parallel() {}

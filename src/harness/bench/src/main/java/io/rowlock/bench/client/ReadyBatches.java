@@ -1,15 +1,16 @@
 package io.rowlock.bench.client;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.concurrent.Callable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.stream.IntStream;
-import java.util.List;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+
 /**
  * A load client that sends the same large batch again and again over plain sockets, with {@code acks=all}. It needs
  * almost no CPU time, so the broker limits the rate. Each connection writes to its partitions in turn.
@@ -34,7 +35,8 @@ public final class ReadyBatches {
     public ReadyBatches(String topic) {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             ByteBuffer request = ManyConnections.request(topic, partition, BATCH_RECORDS, RECORD_BYTES);
-            requests.add(ByteBuffer.allocateDirect(request.remaining()).put(request).flip());
+            requests.add(
+                    ByteBuffer.allocateDirect(request.remaining()).put(request).flip());
         }
     }
 
@@ -49,14 +51,16 @@ public final class ReadyBatches {
     }
 
     private void sendOn(int connection, int port, int batches) throws IOException {
-        try (SocketChannel channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+        try (SocketChannel channel =
+                SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
             channel.socket().setTcpNoDelay(true);
             channel.socket().setSoTimeout(TIMEOUT_MILLIS);
             DataInputStream responses = new DataInputStream(channel.socket().getInputStream());
             int sent = 0;
             for (int acknowledged = 0; acknowledged < batches; acknowledged++) {
                 for (; sent < Math.min(batches, acknowledged + IN_FLIGHT); sent++) {
-                    ByteBuffer request = requests.get((connection + sent * CONNECTIONS) % PARTITIONS).rewind();
+                    ByteBuffer request = requests.get((connection + sent * CONNECTIONS) % PARTITIONS)
+                            .rewind();
                     while (request.hasRemaining()) {
                         channel.write(request);
                     }

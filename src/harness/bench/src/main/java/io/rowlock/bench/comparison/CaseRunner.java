@@ -1,19 +1,20 @@
 package io.rowlock.bench.comparison;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.rowlock.bench.workload.BenchCase;
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.workload.BenchWorkload;
 import io.rowlock.bench.measure.CpuUsage;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.bench.measure.Profiler;
 import io.rowlock.bench.report.Spread;
+import io.rowlock.bench.workload.BenchCase;
+import io.rowlock.bench.workload.BenchWorkload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs cases on one broker. A run starts when the broker is idle. Its topic is deleted afterwards, so that the page
  * cache does not grow, and no write-back disturbs the next run. Not thread-safe.

@@ -50,7 +50,7 @@ public record ComparisonOptions(
 
     static ComparisonOptions parse(String... arguments) {
         List<BenchCase> cases = null;
-boolean quick = false;
+        boolean quick = false;
         int pairs = 5;
         double scale = 1;
         Path file = null;
@@ -70,7 +70,7 @@ boolean quick = false;
                     file = ResultsPage.RUNS;
                 }
                 case "--quick" -> quick = true;
-case "--anew" -> anew = true;
+                case "--anew" -> anew = true;
                 case "--self-check" -> selfCheck = true;
                 default -> throw new UsageException("unknown option " + option);
             }
@@ -80,9 +80,9 @@ case "--anew" -> anew = true;
                     "--anew with --pairs 0 would discard runs and measure none. Remove one of the options");
         }
         if (cases == null) {
-cases = quick ? BenchCase.QUICK : BenchCase.ALL;
-}
-return new ComparisonOptions(cases, pairs, scale, file, docs, anew || (quick && pairs > 0), selfCheck);
+            cases = quick ? BenchCase.QUICK : BenchCase.ALL;
+        }
+        return new ComparisonOptions(cases, pairs, scale, file, docs, anew || (quick && pairs > 0), selfCheck);
     }
 
     static List<BenchCase> casesNamed(String names) {

@@ -1,12 +1,9 @@
 package io.rowlock.bench.comparison;
 
-import org.apache.kafka.common.utils.internals.AppInfoParser;
-import io.rowlock.bench.measure.CpuCategory;
-import java.time.Duration;
+import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.NodeVariant;
 import io.rowlock.bench.machine.WarmMemory;
-
-import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.measure.CpuCategory;
 import io.rowlock.bench.report.ComparisonTable;
 import io.rowlock.bench.report.FinishedRuns;
 import io.rowlock.bench.report.PairedRuns;
@@ -16,11 +13,13 @@ import io.rowlock.bench.workload.BenchCase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /**
  * Compares Rowlock and Apache Kafka in one run. Both start with empty data, warm up for each case, and are measured
@@ -29,10 +28,10 @@ import java.util.Map;
  */
 public final class SideBySide implements AutoCloseable {
     private static final long SETTLE_MILLIS = 2_000;
-private static final Duration WARM_UP = Duration.ofSeconds(10);
+    private static final Duration WARM_UP = Duration.ofSeconds(10);
 
-/** Covers the heaps of 6 brokers, and the page cache of a run. */
-private static final long WARM_MEBIBYTES = 8_192;
+    /** Covers the heaps of 6 brokers, and the page cache of a run. */
+    private static final long WARM_MEBIBYTES = 8_192;
 
     private final ComparisonOptions options;
     private final FinishedRuns finished;
@@ -59,15 +58,15 @@ private static final long WARM_MEBIBYTES = 8_192;
                 ComparisonTable.head(options.selfCheck() ? "Apache Kafka again" : "Rowlock", "Apache Kafka"));
         List<String> failed = new ArrayList<>();
         try (WarmMemory memory = options.pairs() > 0 ? WarmMemory.of(WARM_MEBIBYTES) : null) {
-        for (List<BenchCase> sharing : BenchCase.bySetup(BenchCase.runnable(options.cases()))) {
-            try (SideBySide brokers = new SideBySide(options, finished)) {
-                for (BenchCase each : sharing) {
-                    if (!brokers.report(each)) {
-                        failed.add(each.name());
+            for (List<BenchCase> sharing : BenchCase.bySetup(BenchCase.runnable(options.cases()))) {
+                try (SideBySide brokers = new SideBySide(options, finished)) {
+                    for (BenchCase each : sharing) {
+                        if (!brokers.report(each)) {
+                            failed.add(each.name());
+                        }
                     }
                 }
             }
-        }
         }
         if (!failed.isEmpty()) {
             throw new IllegalStateException("failed: " + failed);
@@ -102,7 +101,8 @@ private static final long WARM_MEBIBYTES = 8_192;
                         processor(),
                         System.getProperty("os.name"),
                         System.getProperty("os.version"),
-                        System.getProperty("java.vm.version"), AppInfoParser.getVersion());
+                        System.getProperty("java.vm.version"),
+                        AppInfoParser.getVersion());
     }
 
     private static String processor() throws IOException {
@@ -119,7 +119,7 @@ private static final long WARM_MEBIBYTES = 8_192;
         try {
             measure(each, series);
             profile(each);
-running.values().forEach(CaseRunner::deleteTopic);
+            running.values().forEach(CaseRunner::deleteTopic);
         } catch (IllegalStateException e) {
             // Continue with the other cases on new brokers. Repeating the command retries this one.
             e.printStackTrace();
@@ -178,7 +178,10 @@ running.values().forEach(CaseRunner::deleteTopic);
 
     private BenchTarget start(Side side, BenchCase each) {
         return switch (side) {
-            case LEFT -> options.selfCheck() ? BenchTarget.kafka(each, "again") : BenchTarget.rowlock(each, NodeVariant.packaged());
+            case LEFT ->
+                options.selfCheck()
+                        ? BenchTarget.kafka(each, "again")
+                        : BenchTarget.rowlock(each, NodeVariant.packaged());
             case RIGHT -> BenchTarget.kafka(each, "Kafka");
             case FLOOR -> BenchTarget.bare(each);
         };

@@ -1,26 +1,27 @@
 package io.rowlock.bench.comparison;
 
+import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.broker.NodeVariant;
+import io.rowlock.bench.cli.NumberOptions;
+import io.rowlock.bench.cli.UsageException;
+import io.rowlock.bench.machine.WarmMemory;
+import io.rowlock.bench.measure.ProfileSummary;
+import io.rowlock.bench.report.Spread;
+import io.rowlock.bench.workload.BenchCase;
+import io.rowlock.testkit.project.ProjectLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import io.rowlock.bench.workload.BenchCase;
-import io.rowlock.bench.broker.BenchTarget;
 import java.util.Deque;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.bench.broker.NodeVariant;
-import io.rowlock.bench.cli.NumberOptions;
-import java.nio.file.Path;
-import io.rowlock.bench.measure.ProfileSummary;
-import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.bench.report.Spread;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.rowlock.bench.cli.UsageException;
-import io.rowlock.bench.machine.WarmMemory;
+
 /** Runs cases on Rowlock alone, for a fast cycle of profiling, changing and measuring. Stores nothing. */
 public final class Tuning {
     public static final String USAGE = """

@@ -1,18 +1,19 @@
 package io.rowlock.bench.machine;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import io.rowlock.systemtest.process.CommandResult;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.StandardCopyOption;
-import java.io.UncheckedIOException;
+
 /** Builds the C sources among this package's resources with {@code cc}. */
 public final class CCompiler {
     private CCompiler() {}

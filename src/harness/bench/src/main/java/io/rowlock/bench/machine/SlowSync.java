@@ -1,9 +1,10 @@
 package io.rowlock.bench.machine;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 /** Adds 2 ms to each sync of a server and its children, as on a cloud disk. Preloads a library to do so (Linux). */
 public final class SlowSync {
     private final Path library = CCompiler.build("slow-sync", "-shared", "-fPIC", "-ldl");
@@ -16,7 +17,8 @@ public final class SlowSync {
     /** Fails if a process runs without the library. The dynamic linker only warns when it cannot load one. */
     public void checkLoaded(long pid) {
         try {
-            if (!Files.readString(Path.of("/proc/" + pid + "/maps")).contains(library.getFileName().toString())) {
+            if (!Files.readString(Path.of("/proc/" + pid + "/maps"))
+                    .contains(library.getFileName().toString())) {
                 throw new IllegalStateException("process " + pid + " did not load " + library
                         + ". Set java.io.tmpdir to a directory that all users can execute files in");
             }

@@ -1,9 +1,10 @@
 package io.rowlock.bench.machine;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the cost of new page cache steady in a virtual machine. Such a machine returns free blocks of 2 MiB to its
  * host, and the next write to them costs several times as much. A child process therefore touches memory, and frees all

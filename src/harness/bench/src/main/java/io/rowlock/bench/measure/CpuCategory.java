@@ -29,13 +29,16 @@ public enum CpuCategory {
     public static double[] samples(List<String> stacks) {
         double[] samples = new double[values().length];
         for (String line : stacks) {
-samples[of(line).ordinal()] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
+            samples[of(line).ordinal()] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
         }
         return samples;
     }
 
     static CpuCategory of(String stack) {
-        return Arrays.stream(values()).filter(each -> each.frames.matcher(stack).find()).findFirst().orElseThrow();
+        return Arrays.stream(values())
+                .filter(each -> each.frames.matcher(stack).find())
+                .findFirst()
+                .orElseThrow();
     }
 
     String title() {

@@ -1,13 +1,11 @@
 package io.rowlock.bench.measure;
 
-import java.util.Arrays;
 import java.io.File;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Reads the CPU time of running processes from {@code /proc/PID/stat} (Linux). */

@@ -1,11 +1,12 @@
 package io.rowlock.bench.measure;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
 /** Formats the profiler's collapsed stacks as text, with the largest shares of the CPU time first. */
 public final class ProfileSummary {
     private static final int ROWS = 25;
@@ -15,7 +16,10 @@ public final class ProfileSummary {
 
     /** @param stacks lines with the frames from the outermost one, a space, and the number of samples */
     public static String of(List<String> stacks) {
-        return section("category", stacks, frames -> CpuCategory.of(String.join(";", frames)).title())
+        return section(
+                        "category",
+                        stacks,
+                        frames -> CpuCategory.of(String.join(";", frames)).title())
                 + section("innermost frame", stacks, frames -> frames.get(frames.size() - 1))
                 + section("innermost frame of Rowlock", stacks, frames -> innermost(frames, OWN))
                 + section("innermost Java frame", stacks, frames -> innermost(frames, "/"));
@@ -39,7 +43,8 @@ public final class ProfileSummary {
         return samples.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(ROWS)
-                .map(entry -> String.format(Locale.ROOT, "%5.1f %% %s\n", 100.0 * entry.getValue() / all, entry.getKey()))
+                .map(entry ->
+                        String.format(Locale.ROOT, "%5.1f %% %s\n", 100.0 * entry.getValue() / all, entry.getKey()))
                 .collect(Collectors.joining("", "\n%d samples by %s\n".formatted(all, title), ""));
     }
 }

@@ -55,17 +55,26 @@ public final class FinishedRuns {
                 .toList();
     }
 
-    /** Returns the notes about the runs. */
-    List<String> notes() {
-        return lines.stream()
-                .filter(line -> line.startsWith(NOTE))
-                .map(line -> line.substring(NOTE.length()))
-                .toList();
+    /** Returns the note that precedes the latest run of a series, or an empty string. */
+    String noteOf(String series) {
+        int end = lines.size();
+        while (end > 0 && !lines.get(end - 1).startsWith(series + "\t")) {
+            end--;
+        }
+        return noteBefore(end);
     }
 
-    /** Adds a note about the following runs, unless it exists already. */
+    private String noteBefore(int end) {
+        return lines.subList(0, end).stream()
+                .filter(line -> line.startsWith(NOTE))
+                .reduce((earlier, later) -> later)
+                .map(line -> line.substring(NOTE.length()))
+                .orElse("");
+    }
+
+    /** Adds a note about the following runs, unless it is the latest note already. */
     public void note(String text) {
-        if (!notes().contains(text)) {
+        if (!noteBefore(lines.size()).equals(text)) {
             add(NOTE + text);
         }
     }

@@ -16,15 +16,12 @@ import java.util.List;
  */
 record PerformanceGoal(BenchCase benchCase, String measure, boolean atMost, double bound) {
     static final List<PerformanceGoal> ALL = List.of(
-            atMost("produce-1k", BenchWorkload.CPU_PER_GB, 0.35),
-            atLeast("produce-1k", BenchWorkload.MB_PER_SECOND, 1.2),
             atMost("synced-against-unsynced", BenchWorkload.CPU_PER_GB, 0.6),
             atMost("synced-against-synced", BenchWorkload.CPU_PER_GB, 0.3),
             atLeast("synced-against-synced", BenchWorkload.MB_PER_SECOND, 4),
             atMost("produce-100b-12", BenchWorkload.CPU_PER_GB, 0.4),
             atMost("produce-100b-1000", BenchWorkload.CPU_PER_GB, 0.2),
             atMost("replicate-1k", BenchWorkload.CPU_PER_GB, 0.4),
-            atMost("consume-1k", BenchWorkload.CPU_PER_GB, 0.8),
             atMost("latency", "p99, ms", 0.5),
             atMost("start", StartupWorkload.SECONDS, 0.5),
             atMost("idle", IdleWorkload.CPU, 0.25),
@@ -61,12 +58,16 @@ record PerformanceGoal(BenchCase benchCase, String measure, boolean atMost, doub
             "`" + benchCase.name() + "`",
             benchCase.title(),
             measure,
-            (atMost ? "≤ " : "≥ ")
-                    + BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString(),
+            limit(),
             Spread.number(ours),
             hasFloor ? Spread.number(floor) : "",
             isMetBy(ours) ? "**yes**" : hasFloor && !isMetBy(floor) ? "no, nor by the floor" : "no"
         };
+    }
+
+    String limit() {
+        return (atMost ? "≤ " : "≥ ")
+                + BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString();
     }
 
     private double ratio(List<double[]> runs, PairedRuns pairs) {
@@ -76,7 +77,7 @@ record PerformanceGoal(BenchCase benchCase, String measure, boolean atMost, doub
     }
 
     /** Compares the rounded value, because the runs are not more precise than that. */
-    private boolean isMetBy(double figure) {
+    boolean isMetBy(double figure) {
         double shown = Double.parseDouble(Spread.number(figure));
         return atMost ? shown <= bound : shown >= bound;
     }

@@ -25,9 +25,9 @@ final class Plot {
     private static final int RIGHT = 620;
     private static final int TOP = 40;
     private static final int BOTTOM = 270;
-    private static final String GREY = "#7d848c";
-    private static final String BLUE = "#2f81f7";
-    private static final String ORANGE = "#d9792b";
+    static final String GREY = "#7d848c";
+    static final String BLUE = "#2f81f7";
+    static final String ORANGE = "#d9792b";
 
     private final List<Point> points;
     private final List<String> elements = new ArrayList<>();
@@ -65,12 +65,16 @@ final class Plot {
         plot.side(ORANGE, points.stream().map(Point::right).toList());
         plot.text(RIGHT - 100, TOP - 20, "end", BLUE, "Rowlock");
         plot.text(RIGHT, TOP - 20, "end", ORANGE, "Apache Kafka");
+        return document(WIDTH, HEIGHT, yTitle + " by " + xTitle, String.join("\n", plot.elements));
+    }
+
+    static String document(int width, int height, String title, String elements) {
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" font-family="sans-serif" font-size="12" fill="none">
-                <title>%s by %s</title>
+                <title>%s</title>
                 %s
                 </svg>
-                """.formatted(WIDTH, HEIGHT, yTitle, xTitle, String.join("\n", plot.elements));
+                """.formatted(width, height, title, elements);
     }
 
     private void axes(String xTitle, String yTitle) {

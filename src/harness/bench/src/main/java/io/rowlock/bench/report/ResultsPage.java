@@ -13,12 +13,14 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates the tables and plots of the benchmark docs from the stored runs. */
 public final class ResultsPage {
     private static final Path DOCS = ProjectLayout.root().resolve("docs");
     private static final Path PAGE = DOCS.resolve("benchmarks.md");
+    private static final Path README = DOCS.resolveSibling("README.md");
     private static final Path PLOTS = DOCS.resolve("benchmarks");
     private static final Path APPENDIX = PLOTS.resolve("results.md");
 
@@ -54,10 +56,19 @@ public final class ResultsPage {
                         "percentile of the records (case " + each.name() + ")",
                         "end to end, ms",
                         Curve.latencies(each, finished)));
+        QuickResults quick = new QuickResults(finished);
+        String defaults = quick.table();
+        if (!quick.figures().isEmpty()) {
+            files.put(PLOTS.resolve("defaults.svg"), RatioPlot.svg(quick.figures()));
+            defaults = "![%s](benchmarks/defaults.svg)\n\n%s".formatted(RatioPlot.TITLE, defaults);
+        }
+        files.put(README, new GeneratedParts(README).with(Map.of("headline", quick.headline())));
         files.put(
                 PAGE,
                 new GeneratedParts(PAGE)
                         .with(Map.of(
+                                "defaults",
+                                defaults,
                                 "aims",
                                 PerformanceGoal.table(finished),
                                 "plots",
@@ -98,16 +109,22 @@ public final class ResultsPage {
         return table.toString();
     }
 
+    /** Returns one table for each machine. */
     private static String table(FinishedRuns finished) {
-        StringBuilder table = new StringBuilder();
-        finished.notes().forEach(note -> table.append(note).append(".\n"));
-        table.append('\n')
-                .append(ComparisonTable.head("Rowlock", "Apache Kafka"))
-                .append('\n');
-        for (BenchCase each : BenchCase.ALL) {
-            table.append(ComparisonTable.rows(
-                    each, PairedRuns.largest(each.name(), finished).completePairs()));
+        Map<String, String> rows = new LinkedHashMap<>();
+        for (BenchCase each : BenchCase.FURTHER) {
+            PairedRuns pairs = PairedRuns.largest(each.name(), finished).completePairs();
+            if (pairs.count() > 0) {
+                rows.merge(
+                        finished.noteOf(PairedRuns.Side.RIGHT.of(each.name())),
+                        ComparisonTable.rows(each, pairs),
+                        String::concat);
+            }
         }
-        return table.toString();
+        return rows.entrySet().stream()
+                .map(machine -> "%s.\n\n%s\n%s"
+                        .formatted(
+                                machine.getKey(), ComparisonTable.head("Rowlock", "Apache Kafka"), machine.getValue()))
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -1,17 +1,16 @@
 package io.rowlock.bench.workload;
 
-import java.util.ArrayList;
-import io.rowlock.bench.machine.CCompiler;
-import java.util.stream.Stream;
-
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.FsyncMode;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.UsageException;
+import io.rowlock.bench.machine.CCompiler;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One case of the side-by-side comparison.
@@ -30,7 +29,8 @@ public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload w
             single("defaults-1k", FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 800_000)),
             single("defaults-100b", FsyncMode.ROWLOCK, new StockProduceWorkload(100, 12, 4_000_000)),
             single("defaults-1000", FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 1_000, 500_000)),
-            new BenchCase("defaults-replicated", 3, FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 300_000), false),
+            new BenchCase(
+                    "defaults-replicated", 3, FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 300_000), false),
             new BenchCase("defaults-latency", 3, FsyncMode.ROWLOCK, new LatencyWorkload(5_000, 12), false),
             single("defaults-consume", FsyncMode.ROWLOCK, new StockConsumeWorkload(KIB, 500_000, 5)),
             single("defaults-peak", FsyncMode.ROWLOCK, new PeakWorkload(10_000_000)),
@@ -44,19 +44,15 @@ public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload w
                     .withFloor(),
             produce("synced-against-synced", KIB, 1, 500_000, FsyncMode.BOTH).withFloor(),
             produce("produce-1k-12", KIB, 12, 1_000_000, FsyncMode.NEITHER),
-            produce("produce-1k-12-synced", KIB, 12, 1_000_000, FsyncMode.ROWLOCK)
-                    .withFloor(),
             produce("produce-1k-12-both-synced", KIB, 12, 200_000, FsyncMode.BOTH),
             produce("produce-1k-100", KIB, 100, 1_000_000, FsyncMode.NEITHER),
             produce("produce-1k-1000", KIB, 1_000, 1_000_000, FsyncMode.NEITHER),
-            produce("produce-1k-1000-synced", KIB, 1_000, 500_000, FsyncMode.ROWLOCK),
             produce("produce-1k-10000", KIB, 10_000, 1_000_000, FsyncMode.NEITHER),
             produce("produce-1k-20000", KIB, 20_000, 1_000_000, FsyncMode.NEITHER),
             compressed("produce-1k-lz4", "lz4", FsyncMode.NEITHER),
             compressed("produce-1k-zstd", "zstd", FsyncMode.NEITHER),
             produce("produce-100b", 100, 1, 5_000_000, FsyncMode.NEITHER),
             produce("produce-100b-12", 100, 12, 5_000_000, FsyncMode.NEITHER).withFloor(),
-            produce("produce-100b-12-synced", 100, 12, 5_000_000, FsyncMode.ROWLOCK),
             produce("produce-100b-1000", 100, 1_000, 2_000_000, FsyncMode.NEITHER)
                     .withFloor(),
             produce("produce-10k", 10 * KIB, 1, 200_000, FsyncMode.NEITHER),
@@ -93,7 +89,8 @@ public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload w
                     .withFloor(),
             single("idle-whole-heap", FsyncMode.ROWLOCK, new IdleWorkload(LaunchMode.SAME_HEAP)));
 
-    public static final List<BenchCase> ALL = Stream.concat(QUICK.stream(), FURTHER.stream()).toList();
+    public static final List<BenchCase> ALL =
+            Stream.concat(QUICK.stream(), FURTHER.stream()).toList();
 
     /** Leaves out the cases that this machine cannot run, with a message for each. */
     public static List<BenchCase> runnable(List<BenchCase> cases) {

@@ -1,9 +1,10 @@
 package io.rowlock.bench.workload;
 
 import io.rowlock.bench.broker.BenchTarget;
-import org.HdrHistogram.Histogram;
-import java.util.List;
 import io.rowlock.bench.client.OpenLoop;
+import java.util.List;
+import org.HdrHistogram.Histogram;
+
 /**
  * Measures the end-to-end latency from one producer to one consumer with {@link OpenLoop}.
  *

@@ -1,8 +1,9 @@
 package io.rowlock.bench.workload;
 
 import io.rowlock.bench.broker.BenchTarget;
-import java.util.List;
 import io.rowlock.bench.client.ReadyBatches;
+import java.util.List;
+
 /** Measures the peak rate of one broker with {@link ReadyBatches}. */
 record PeakWorkload(int records) implements WarmClientWorkload {
     @Override

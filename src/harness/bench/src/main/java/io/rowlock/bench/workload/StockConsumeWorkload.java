@@ -2,8 +2,9 @@ package io.rowlock.bench.workload;
 
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.client.ConsumeAll;
-import java.util.stream.IntStream;
 import io.rowlock.bench.client.StockProducer;
+import java.util.stream.IntStream;
+
 /** Reads one partition from the page cache with Kafka's consumer, several times from its beginning. */
 record StockConsumeWorkload(int recordBytes, int records, int passes) implements WarmClientWorkload {
     @Override

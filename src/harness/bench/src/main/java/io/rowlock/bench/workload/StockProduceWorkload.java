@@ -2,11 +2,13 @@ package io.rowlock.bench.workload;
 
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.client.StockProducer;
+
 /** Produces as fast as possible with a {@link StockProducer}. */
 record StockProduceWorkload(int recordBytes, int partitions, int records) implements WarmClientWorkload {
     @Override
     public String title() {
-        return "produce %s to %s".formatted(BenchWorkload.size(recordBytes), BenchWorkload.count(partitions, "partition"));
+        return "produce %s to %s"
+                .formatted(BenchWorkload.size(recordBytes), BenchWorkload.count(partitions, "partition"));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.measure.CpuUsage;
 import java.util.List;
 import java.util.function.DoubleSupplier;
+
 /** A workload whose clients run in the benchmark's JVM, and whose CPU time includes PostgreSQL's. */
 public interface WarmClientWorkload extends BenchWorkload {
     String TOTAL_CPU = "CPU, s per GB";

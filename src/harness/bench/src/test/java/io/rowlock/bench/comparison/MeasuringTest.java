@@ -64,7 +64,7 @@ class MeasuringTest {
 
     @Test
     void theBareLoopWritesWhatAStockProducerSends() {
-        BenchCase synced = BenchCase.named("produce-1k-12-synced");
+        BenchCase synced = BenchCase.named("synced-against-unsynced");
         try (BenchTarget bare = BenchTarget.bare(synced)) {
             bare.createTopic("floor", 3);
             bare.writeToEach("floor", 3);
@@ -163,6 +163,16 @@ class MeasuringTest {
         }) {
             assertThatThrownBy(() -> ComparisonOptions.parse(wrong)).isInstanceOf(IllegalArgumentException.class);
         }
+    }
+
+    @Test
+    void quickModeMeasuresItsCasesAgainWithoutTheFloor() {
+        ComparisonOptions options = ComparisonOptions.parse("--quick");
+
+        assertThat(options.cases()).isEqualTo(BenchCase.QUICK).noneMatch(BenchCase::floor);
+        assertThat(options.discardsRuns()).isTrue();
+        assertThat(ComparisonOptions.parse("--quick", "--pairs", "0").discardsRuns())
+                .isFalse();
     }
 
     @Test

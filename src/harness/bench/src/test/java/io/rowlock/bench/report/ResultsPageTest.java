@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.bench.report.PairedRuns.Side;
 import io.rowlock.bench.workload.BenchCase;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ResultsPageTest {
@@ -41,17 +43,40 @@ class ResultsPageTest {
     @Test
     void goalIsMetMissedOrBeyondTheFloor() {
         FinishedRuns finished = FinishedRuns.inMemory();
-        finished.add(Side.LEFT.of("produce-1k"), PairedRuns.withScale(1, 4, 130));
-        finished.add(Side.RIGHT.of("produce-1k"), PairedRuns.withScale(1, 10, 100));
-        finished.add(Side.FLOOR.of("produce-1k"), PairedRuns.withScale(1, 3, 140));
+        finished.add(Side.LEFT.of("synced-against-synced"), PairedRuns.withScale(1, 4, 430));
+        finished.add(Side.RIGHT.of("synced-against-synced"), PairedRuns.withScale(1, 10, 100));
+        finished.add(Side.FLOOR.of("synced-against-synced"), PairedRuns.withScale(1, 3, 440));
         finished.add(Side.LEFT.of("commit-1"), PairedRuns.withScale(1, 0, 0, 0, 0.4));
         finished.add(Side.RIGHT.of("commit-1"), PairedRuns.withScale(1, 0, 0, 0, Double.NaN));
         finished.add(Side.FLOOR.of("commit-1"), PairedRuns.withScale(1, 0, 0, 0, 0.5));
 
         assertThat(PerformanceGoal.table(finished))
-                .contains("| ≤ 0.35 | 0.40 | 0.30 | no |")
-                .contains("| ≥ 1.2 | 1.30 | 1.40 | **yes** |")
+                .contains("| ≤ 0.3 | 0.40 | 0.30 | no |")
+                .contains("| ≥ 4 | 4.30 | 4.40 | **yes** |")
                 .contains("| ≥ 0.6 | 0.40 | 0.50 | no, nor by the floor |");
+    }
+
+    @Test
+    void quickCasesLeadThePageAndTheReadmeWithTheirMachine() {
+        FinishedRuns finished = FinishedRuns.inMemory();
+        finished.note("machine 1");
+        add(finished, 1, 4, 8);
+        finished.note("machine 2");
+        finished.add(Side.LEFT.of("defaults-1k"), PairedRuns.withScale(1, 1, 180));
+        finished.add(Side.RIGHT.of("defaults-1k"), PairedRuns.withScale(1, 2, 200));
+        finished.add(Side.LEFT.of("defaults-latency"), PairedRuns.withScale(1, 12, 3));
+        finished.add(Side.RIGHT.of("defaults-latency"), PairedRuns.withScale(1, 16, 3));
+
+        Map<String, String> files = new HashMap<>();
+        ResultsPage.files(finished)
+                .forEach((file, text) -> files.put(file.toFile().getName(), text));
+
+        assertThat(files.get("benchmarks.md"))
+                .contains("| 0.50 | ratio ≤ 0.8: **met** |", "| 0.90 | ratio ≥ 0.95: missed |")
+                .contains("| 0.75 | ratio ≤ 1: **met**; Rowlock ≤ 10: missed |", "Measured on machine 2;");
+        assertThat(files.get("README.md")).contains("| 0.50 (1.00 s) | 0.90 (180 MB/s) |", "0.75 (p99 of 12.0 ms)");
+        assertThat(files.get("defaults.svg")).contains("defaults-1k: CPU, s per GB", ">0.90<");
+        assertThat(files.get("results.md")).contains("machine 1.").doesNotContain("machine 2");
     }
 
     @Test
