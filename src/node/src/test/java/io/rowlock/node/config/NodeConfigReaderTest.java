@@ -365,7 +365,7 @@ class NodeConfigReaderTest {
 
     @Test
     void theJournalIsOnByDefaultAndCanBeTurnedOff() {
-        assertThat(read().journal()).isEqualTo(new JournalConfig(1 << 30, 256 << 10));
+        assertThat(read("rowlock.node-id", "1").journal()).isEqualTo(new JournalConfig(1 << 30, 256 << 10));
         assertThat(read("rowlock.log.journal-size", "0").journal().bytes()).isZero();
     }
 
