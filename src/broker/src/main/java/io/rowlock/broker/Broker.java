@@ -224,7 +224,7 @@ public final class Broker {
         this.description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
         this.coordinators = new Coordinators(
-                config, ports, stores, threads, metadata, partitionServices.partitions(), peerRequests);
+                config, ports, stores, threads, metadata, partitionServices.partitions(), peerRequests, liveSettings);
         this.relayEnvironment = OutboxServices.create(
                 config,
                 ports,

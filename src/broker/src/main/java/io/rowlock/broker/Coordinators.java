@@ -1,6 +1,7 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.api.ProducerIdAllocator;
+import io.rowlock.broker.api.offsets.ListOffsetsHandler;
 import io.rowlock.broker.api.transaction.TransactionApis;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
@@ -8,11 +9,14 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.epoch.SubscribedTopics;
+import io.rowlock.broker.group.share.ShareGroup;
 import io.rowlock.broker.group.slot.MetadataCoordinatorCluster;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.transaction.TransactionService;
 import io.rowlock.ports.OwnerExecutor;
+import io.rowlock.protocol.ApiKey;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -38,7 +42,8 @@ final class Coordinators {
             BrokerThreads threads,
             MetadataCache metadata,
             ReplicaManager partitions,
-            PeerRequests peers) {
+            PeerRequests peers,
+            Supplier<BrokerSettings> liveSettings) {
         BrokerSettings settings = config.settings();
         List<OwnerExecutor> owners = threads.owners()
                 .subList(0, Math.min(SHARDS_MAX, threads.owners().size()));
@@ -47,11 +52,14 @@ final class Coordinators {
         this.metadata = metadata;
         this.groups = new GroupCoordinator(
                 nodeId,
-                CoordinatorSettings.of(settings),
+                CoordinatorSettings.of(liveSettings),
                 stores.groups(),
                 owners,
                 new GroupCoordinator.Ports(
                         ports.clock(), ports.scheduler(), ports.random(), metadata::image, threads.readers()));
+        groups.register(GroupType.SHARE, ShareGroup::new);
+        // The coordinator of a share group computes its lag.
+        peers.serve(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()).peerService());
         Supplier<CompletionStage<?>> catchUp = () -> stores.metadata()
                 .changesSince(metadata.image().version())
                 .thenCompose(latest -> metadata.awaitVersion(latest.version()));

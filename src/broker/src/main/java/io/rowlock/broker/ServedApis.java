@@ -57,6 +57,7 @@ import io.rowlock.broker.api.replicas.DescribeProducersHandler;
 import io.rowlock.broker.api.replicas.ElectLeadersHandler;
 import io.rowlock.broker.api.replicas.ListPartitionReassignmentsHandler;
 import io.rowlock.broker.api.sasl.SaslApis;
+import io.rowlock.broker.api.sharegroup.ShareGroupApis;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
@@ -155,6 +156,7 @@ final class ServedApis {
                 .forEach((key, service) -> apis.serve(
                         key, AuthorizationRule.peersOnly(), new PeerServiceHandler(service), ListenerKind.PEER));
         coordinators.transactionApis().register(apis);
+        ShareGroupApis.register(apis, coordinators.groups(), peerRequests, image);
         SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
         QuotaApis.register(apis, image, stores.metadata(), new MetadataUpdates(this::applied));
         return apis.build(clusterId, config.nodeId(), image, authorizer);

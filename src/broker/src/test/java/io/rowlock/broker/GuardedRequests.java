@@ -215,6 +215,12 @@ record GuardedRequests(String topic, UUID topicId, String group) {
             case HEARTBEAT -> needs(new HeartbeatRequest().setGroupId(group), onGroup(READ));
             case LEAVE_GROUP -> needs(new LeaveGroupRequest().setGroupId(group), onGroup(READ));
             case DESCRIBE_GROUPS -> needs(new DescribeGroupsRequest().setGroups(List.of(group)), onGroup(DESCRIBE));
+            case SHARE_GROUP_HEARTBEAT -> needs(shareGroup().join("m"), onGroup(READ), onTopic(DESCRIBE));
+            case SHARE_GROUP_DESCRIBE -> needs(shareGroup().describe(), onGroup(DESCRIBE));
+            case DESCRIBE_SHARE_GROUP_OFFSETS ->
+                needs(shareGroup().describeOffsets(List.of(0)), onGroup(DESCRIBE), onTopic(DESCRIBE));
+            case ALTER_SHARE_GROUP_OFFSETS -> needs(shareGroup().alterOffset(0, 1), onGroup(READ), onTopic(READ));
+            case DELETE_SHARE_GROUP_OFFSETS -> needs(shareGroup().deleteOffsets(), onGroup(DELETE), onTopic(READ));
             case DELETE_GROUPS -> needs(new DeleteGroupsRequest().setGroupsNames(List.of(group)), onGroup(DELETE));
             case OFFSET_COMMIT -> needs(commit(version, 7), onGroup(READ), onTopic(READ));
             case OFFSET_FETCH -> needs(fetchOffsets(version), onGroup(DESCRIBE), onTopic(DESCRIBE));
@@ -374,6 +380,10 @@ record GuardedRequests(String topic, UUID topicId, String group) {
 
     private static Acl onCluster(AclOperation operation) {
         return SecuredBroker.allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
+    private ShareGroupRequests shareGroup() {
+        return new ShareGroupRequests(group, topic);
     }
 
     private TransactionRequests transaction() {

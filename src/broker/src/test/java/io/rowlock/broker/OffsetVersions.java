@@ -82,12 +82,14 @@ final class OffsetVersions {
             assertThat(coordinator(version, 1, "transactional id").nodeId()).isEqualTo(1);
             for (int type = 2; type <= 3; type++) {
                 Coordinator refused = coordinator(version, type, "group");
-                assertThat(refused.errorCode())
-                        .isEqualTo((type == 2 ? ErrorCode.UNSUPPORTED_VERSION : ErrorCode.INVALID_REQUEST).code());
+                assertThat(refused.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
                 assertThat(refused.errorMessage())
-                        .startsWith(type == 3 ? "Unknown coordinator key type 3" : "There are no ");
+                        .startsWith(type == 3 ? "Unknown coordinator key type 3" : "A share key ");
                 assertThat(refused.nodeId()).isEqualTo(-1);
             }
+            assertThat(coordinator(version, 2, "a:group:AAAAAAAAAAEAAAAAAAAAAg:0")
+                            .nodeId())
+                    .isEqualTo(version < 6 ? -1 : 1);
         }
     }
 

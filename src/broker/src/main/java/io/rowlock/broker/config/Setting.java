@@ -58,6 +58,11 @@ public record Setting(
         return value;
     }
 
+    /** Whether a value in canonical form has this setting's type and follows its rule. */
+    public boolean isValid(String value) {
+        return type.canonical(value) != null && rule.violation(value) == null;
+    }
+
     /** The documentation, including any limitation. */
     public String fullDocumentation() {
         if (limitation.isEmpty()) {

@@ -361,4 +361,11 @@ public final class GroupCoordinator {
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.deleteGroup(groupId, slot, callback), host);
     }
+
+    /** Queues a request's operation behind the group's earlier ones. {@code onError} receives a rejection before that. */
+    void submit(String groupId, Executor host, ShardRequests.Request request, Consumer<ErrorCode> onError) {
+        int slot = GroupSlots.of(groupId);
+        GroupShard shard = shard(slot);
+        shard.owner().execute(() -> shard.submit(groupId, slot, request, onError), host);
+    }
 }

@@ -3,6 +3,7 @@ package io.rowlock.broker.group;
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +28,20 @@ final class GroupDeleteOperation extends StoreOperation {
         void onUnknownOutcome();
     }
 
+    private final GroupType type;
     private final Outcome outcome;
     private final OnceCallback<ErrorCode> callback;
     private boolean sent;
 
-    GroupDeleteOperation(String groupId, int slot, long deadlineNanos, Outcome outcome, Consumer<ErrorCode> callback) {
+    GroupDeleteOperation(
+            String groupId,
+            GroupType type,
+            int slot,
+            long deadlineNanos,
+            Outcome outcome,
+            Consumer<ErrorCode> callback) {
         super(groupId, slot, deadlineNanos);
+        this.type = type;
         this.outcome = outcome;
         this.callback = new OnceCallback<>(callback);
     }
@@ -41,7 +50,12 @@ final class GroupDeleteOperation extends StoreOperation {
     protected CompletionStage<Set<Integer>> send(
             GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
         all(GroupDeleteOperation.class, batch).forEach(deletion -> deletion.sent = true);
-        return store.deleteGroups(held, batch.stream().map(StoreOperation::key).collect(Collectors.toSet()));
+        Set<String> groupIds = batch.stream().map(StoreOperation::key).collect(Collectors.toSet());
+        if (all(GroupDeleteOperation.class, batch).stream().noneMatch(deletion -> deletion.type == GroupType.SHARE)) {
+            return store.deleteGroups(held, groupIds);
+        }
+        // The share-partitions go first. If the second statement fails, the group is still there for a retry.
+        return store.shares().deleteGroups(held, groupIds).thenCompose(lost -> store.deleteGroups(held, groupIds));
     }
 
     @Override

@@ -110,6 +110,12 @@ final class GroupEntry {
         unconfirmed = write;
     }
 
+    /** Returns the last state that the store has confirmed, or null. */
+    @Nullable
+    StoredGroup persisted() {
+        return persisted;
+    }
+
     void persisted(GroupWriteOperation write, StoredGroup snapshot) {
         persisted = snapshot;
         clearWrite(write);

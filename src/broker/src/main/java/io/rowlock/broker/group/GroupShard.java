@@ -204,6 +204,19 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
         }
     }
 
+    void submit(String groupId, int slot, ShardRequests.Request request, Consumer<ErrorCode> onError) {
+        ErrorCode rejection = checkAvailable(groupId, slot);
+        if (rejection != ErrorCode.NONE) {
+            onError.accept(rejection);
+            return;
+        }
+        try {
+            offsets.submit(request);
+        } catch (GroupException e) {
+            onError.accept(e.error());
+        }
+    }
+
     // Slots
 
     @Override

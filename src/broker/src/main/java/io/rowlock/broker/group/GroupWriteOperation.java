@@ -2,6 +2,7 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.queue.StoreOperation;
+import io.rowlock.broker.group.share.ShareStateInitializer;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.GroupWrite;
 import io.rowlock.broker.group.store.StoredGroup;
@@ -105,6 +106,7 @@ final class GroupWriteOperation extends StoreOperation {
     protected CompletionStage<Set<Integer>> send(
             GroupStore store, Map<Integer, Long> held, List<StoreOperation> batch) {
         Map<String, Sent> latest = new LinkedHashMap<>();
+        ShareStateInitializer shareState = new ShareStateInitializer();
         for (GroupWriteOperation write : all(GroupWriteOperation.class, batch)) {
             Sent next = latest.get(write.key());
             // The last entry wins. An earlier one belongs to a deleted group with the same id.
@@ -112,10 +114,13 @@ final class GroupWriteOperation extends StoreOperation {
                 StoredGroup snapshot = write.entry.snapshot();
                 next = new Sent(write.entry, snapshot, write.entry.nextWrite(snapshot));
                 latest.put(write.key(), next);
+                shareState.add(write.entry.persisted(), snapshot);
             }
             write.sent = next;
         }
-        return store.writeGroups(held, latest.values().stream().map(Sent::write).toList());
+        List<GroupWrite> writes = latest.values().stream().map(Sent::write).toList();
+        // A slot that is lost stays lost, so the second statement reports it too.
+        return shareState.initialize(store.shares(), held).thenCompose(lost -> store.writeGroups(held, writes));
     }
 
     @Override

@@ -65,7 +65,7 @@ final class ShardContext implements GroupContext {
 
     @Override
     public GroupSettings settings(String groupId) {
-        return GroupOverrides.of(image()).resolve(groupId, settings.defaults());
+        return GroupOverrides.of(image()).resolve(groupId, settings.defaults().get());
     }
 
     @Override

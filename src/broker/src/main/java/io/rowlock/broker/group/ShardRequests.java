@@ -1,6 +1,7 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.cluster.store.UnknownOutcomes;
+import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitOperation;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
@@ -32,6 +33,13 @@ import org.jspecify.annotations.Nullable;
  * Offset commit, fetch and delete, and group deletion. Each waits for the store with a timeout. Confined to the owner.
  */
 final class ShardRequests {
+
+    /** A request that becomes one operation of the queue. */
+    @FunctionalInterface
+    interface Request {
+        /** @throws GroupException to reject the request */
+        StoreOperation prepare(GroupTable groups, long deadlineNanos);
+    }
 
     private final OwnerExecutor owner;
     private final GroupCoordinator.Ports ports;
@@ -171,7 +179,12 @@ final class ShardRequests {
         groups.drop(entry);
         long accepted = queue.accepted();
         offer(new GroupDeleteOperation(
-                groupId, slot, deadline(), outcome(before, entry.visibleSnapshot() != null, accepted), callback));
+                groupId,
+                before.type(),
+                slot,
+                deadline(),
+                outcome(before, entry.visibleSnapshot() != null, accepted),
+                callback));
     }
 
     /**
@@ -202,6 +215,10 @@ final class ShardRequests {
                 pendingReload.add(groupId);
             }
         };
+    }
+
+    void submit(Request request) {
+        offer(request.prepare(groups, deadline()));
     }
 
     private long deadline() {

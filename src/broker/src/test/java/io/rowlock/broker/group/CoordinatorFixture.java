@@ -68,7 +68,7 @@ final class CoordinatorFixture {
     /** Members join at once. */
     private static final CoordinatorSettings SETTINGS = new CoordinatorSettings(
             new ClassicGroupSettings(Duration.ZERO, Duration.ofSeconds(6), Duration.ofMinutes(30), Integer.MAX_VALUE),
-            BrokerSettings.DEFAULTS.groupDefaults(),
+            BrokerSettings.DEFAULTS::groupDefaults,
             COMMIT_TIMEOUT,
             RETENTION,
             EXPIRY_INTERVAL);

@@ -15,13 +15,8 @@ final class NotServedApis {
             entry(
                     "share groups (KIP-932) are not supported",
                     List.of(
-                            ApiKeys.SHARE_GROUP_HEARTBEAT,
-                            ApiKeys.SHARE_GROUP_DESCRIBE,
                             ApiKeys.SHARE_FETCH,
                             ApiKeys.SHARE_ACKNOWLEDGE,
-                            ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
-                            ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
-                            ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                             ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
                             ApiKeys.READ_SHARE_GROUP_STATE,
                             ApiKeys.WRITE_SHARE_GROUP_STATE,

@@ -14,13 +14,17 @@ import io.rowlock.protocol.message.FindCoordinatorResponse;
 import io.rowlock.protocol.message.FindCoordinatorResponse.Coordinator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles FindCoordinator for groups and transactional ids, versions 0 to 6, including batches (KIP-699).
  *
  *
- * <p>Lookups for share groups, and for transactions at feature level 0, fail with UNSUPPORTED_VERSION, which is not
+ * <p>A share-partition has no coordinator of its own, so its lookup returns the coordinator of its group.
+ *
+ * <p>Lookups for transactions at feature level 0 fail with UNSUPPORTED_VERSION, which is not
  * retriable. librdkafka sends unbatched lookups and retries every error except authorization errors. An unbatched
  * transaction lookup therefore fails with TRANSACTIONAL_ID_AUTHORIZATION_FAILED.
  */
@@ -33,6 +37,10 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
+    private static final short SHARE_VERSION = 6;
+
+    /** A group id, a topic id in base64, and a partition. */
+    private static final Pattern SHARE_KEY = Pattern.compile("(.+):[A-Za-z0-9_-]{22}:[0-9]{1,10}", Pattern.DOTALL);
 
     /** The size of a key's entry in the response, without its strings. */
     private static final int KEY_BYTES = 20;
@@ -78,24 +86,31 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
     private Coordinator find(RequestContext context, byte type, String key) {
         Coordinator entry = new Coordinator().setKey(key);
-        if (type != GROUP && !(type == TRANSACTION && TransactionService.isEnabled(image.get()))) {
-            return switch (type) {
-                case TRANSACTION ->
-                    failure(
-                            entry,
-                            noTransactions(context),
-                            "Transactions are off until the feature transaction.version is raised.");
-                case SHARE -> failure(entry, ErrorCode.UNSUPPORTED_VERSION, "There are no share groups.");
-                default -> failure(entry, ErrorCode.INVALID_REQUEST, "Unknown coordinator key type " + type + ".");
-            };
+        String id = key;
+        if (type == SHARE) {
+            Matcher parts = SHARE_KEY.matcher(key);
+            if (context.apiVersion() < SHARE_VERSION || !parts.matches()) {
+                return failure(
+                        entry,
+                        ErrorCode.INVALID_REQUEST,
+                        "A share key needs version 6, and the form group:topicId:partition.");
+            }
+            id = parts.group(1);
+        } else if (type == TRANSACTION && !TransactionService.isEnabled(image.get())) {
+            return failure(
+                    entry,
+                    noTransactions(context),
+                    "Transactions are off until the feature transaction.version is raised.");
+        } else if (type != GROUP && type != TRANSACTION) {
+            return failure(entry, ErrorCode.INVALID_REQUEST, "Unknown coordinator key type " + type + ".");
         }
-        int holder = coordinator.coordinatorNodeId(key);
+        int holder = coordinator.coordinatorNodeId(id);
         NodeInfo node = holder == SlotHolder.NO_NODE ? null : image.get().node(holder);
         if (node == null || !node.isServing()) {
             return failure(
                     entry,
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "No live node coordinates this " + (type == GROUP ? "group" : "transactional id")
+                    "No live node coordinates this " + (type == TRANSACTION ? "transactional id" : "group")
                             + " yet. Try again.");
         }
         Endpoint endpoint = node.endpoints().get(context.listener());

@@ -7,6 +7,8 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.peer.PeerService;
+import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ListOffsetsRequest;
 import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -53,6 +56,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         } else {
             result.run();
         }
+    }
+
+    /** Serves the same lookups to other nodes. */
+    public PeerService<ListOffsetsRequest, ListOffsetsResponse> peerService() {
+        return request -> CompletableFuture.supplyAsync(
+                () -> lookUp(ApiKey.LIST_OFFSETS.highestStableVersion(), request), readers);
     }
 
     private ListOffsetsResponse lookUp(int version, ListOffsetsRequest request) {

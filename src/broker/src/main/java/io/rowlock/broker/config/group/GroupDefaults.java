@@ -118,7 +118,8 @@ public final class GroupDefaults {
     private List<Candidate> candidates(GroupSetting setting, Map<String, String> own) {
         List<Candidate> candidates = new ArrayList<>();
         String value = own.get(setting.name());
-        if (value != null) {
+        // A later release may have stored a value that this one does not know.
+        if (value != null && setting.own().isValid(value)) {
             candidates.add(new Candidate(setting.name(), clamp(setting, value), SettingSource.DYNAMIC_GROUP_CONFIG));
         }
         Setting brokerDefault = setting.brokerDefault();

@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
+import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterConfigsRequest;
@@ -36,6 +37,7 @@ class AlterConfigsTest {
     private static final int TOPIC = 2;
     private static final int BROKER = 4;
     private static final int BROKER_LOGGER = 8;
+    private static final int GROUP = 32;
     private static final int SET = 0;
     private static final int DELETE = 1;
     private static final int APPEND = 2;
@@ -349,6 +351,62 @@ class AlterConfigsTest {
         assertThat(change(BROKER_LOGGER, node, op(SET, "io.rowlock.log", "TRACE"), op(operation, logger, level)))
                 .startsWith(message);
         assertThat(levels.effectiveLevels()).containsEntry("io.rowlock.log", Level.INFO);
+    }
+
+    // Groups
+
+    private Map<String, String> groupValues(String groupId) {
+        return GroupOverrides.of(cluster.image()).valuesOf(groupId);
+    }
+
+    @Test
+    void groupSettingsAreSetAppendedToAndDeleted() {
+        String tags = "streams.rack.aware.assignment.tags";
+        String level = "share.isolation.level";
+        assertThat(change(GROUP, "g", op(SET, level, "read_committed"), op(APPEND, tags, "zone")))
+                .isEqualTo("NONE");
+        assertThat(GroupOverrides.settingsOf("g", cluster.image(), BrokerSettings.DEFAULTS)
+                        .share()
+                        .readCommitted())
+                .isTrue();
+        assertThat(change(GROUP, "g", op(DELETE, level, null), op(APPEND, tags, "rack")))
+                .isEqualTo("NONE");
+        assertThat(groupValues("g")).isEqualTo(Map.of(tags, "zone,rack"));
+        assertThat(GroupOverrides.settingsOf("g", cluster.image(), BrokerSettings.DEFAULTS)
+                        .share()
+                        .readCommitted())
+                .isFalse();
+
+        AlterConfigsRequest replace =
+                new AlterConfigsRequest().setResources(List.of(replaced(GROUP, "g", level, "read_uncommitted")));
+        cluster.connection(2).answer(new AlterConfigsHandler(alterer), replace);
+        assertThat(groupValues("g")).isEqualTo(Map.of(level, "read_uncommitted"));
+    }
+
+    @Test
+    void eachGroupChangesCompletelyOrNotAtAll() {
+        AlterableConfig valid = op(SET, "share.auto.offset.reset", "earliest");
+        assertThat(change(
+                        resource(GROUP, "a", valid, op(SET, "unknown", "1")),
+                        resource(GROUP, "", valid),
+                        resource(GROUP, "nul\0", valid),
+                        resource(GROUP, "x".repeat(GroupOverrides.MAX_GROUP_ID_BYTES + 1), valid),
+                        resource(GROUP, "b", valid)))
+                .extracting(text -> text.replaceAll(":.*", ""))
+                .containsExactly("INVALID_CONFIG", "INVALID_REQUEST", "INVALID_REQUEST", "INVALID_REQUEST", "NONE");
+        cluster.connection(1)
+                .answer(handler, request(resource(GROUP, "validated", valid)).setValidateOnly(true));
+        assertThat(GroupOverrides.of(cluster.image()).groupIds()).containsExactly("b");
+    }
+
+    @Test
+    void aDeadLetterTopicNeedsTheFeatureOfTopicConfigs() {
+        create(Map.of());
+        assertThat(change(TOPIC, "t", op(SET, "errors.deadletterqueue.group.enable", "true")))
+                .startsWith("INVALID_CONFIG: errors.deadletterqueue.group.enable needs the feature");
+        assertThat(change(TOPIC, "t", op(SET, "errors.deadletterqueue.group.enable", "false")))
+                .isEqualTo("NONE");
+        assertThat(cluster.topic("t").configs()).isEmpty();
     }
 
     // AlterConfigs

@@ -61,7 +61,7 @@ class LargeResponsesTest {
     private final SimOwner owner = new SimOwner();
     private final GroupCoordinator coordinator = new GroupCoordinator(
             1,
-            CoordinatorSettings.of(BrokerSettings.DEFAULTS),
+            CoordinatorSettings.of(() -> BrokerSettings.DEFAULTS),
             new InMemoryGroupStore(store, time),
             List.of(owner),
             new GroupCoordinator.Ports(time, time, random, metadata::image, Runnable::run));

@@ -62,7 +62,7 @@ class OffsetHandlersTest {
     private final SimOwner owner = new SimOwner();
     private final GroupCoordinator coordinator = new GroupCoordinator(
             1,
-            CoordinatorSettings.of(BrokerSettings.DEFAULTS),
+            CoordinatorSettings.of(() -> BrokerSettings.DEFAULTS),
             groups,
             List.of(owner),
             new GroupCoordinator.Ports(time, time, random, metadata::image, Runnable::run));
