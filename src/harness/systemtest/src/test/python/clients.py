@@ -180,13 +180,6 @@ def settings_are_described_and_altered():
     assert broker["num.partitions"].value == "1"
 
 
-def transactions_are_refused_at_once():
-    producer = Producer({"bootstrap.servers": BOOTSTRAP, "transactional.id": TOPIC})
-    start = time.monotonic()
-    error_of(lambda: producer.init_transactions(PATIENCE_S))
-    assert time.monotonic() - start < PATIENCE_S / 2, "was not refused but given up"
-
-
 BOOTSTRAP, SCENARIO, TOPIC = sys.argv[1:]
 globals()[SCENARIO]()
 print(f"passed {SCENARIO}")

@@ -3,7 +3,6 @@ package io.rowlock.client;
 import static java.util.stream.Collectors.toMap;
 
 import io.rowlock.client.internal.ClientLoop;
-import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.RetryPolicy;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.OffsetLookup;
@@ -83,17 +82,7 @@ public final class Admin {
     }
 
     private Uni<Map<TopicPartition, Long>> offsets(Map<TopicPartition, Long> times) {
-        return withRetries(
-                "looking up offsets",
-                () -> offsets.find(times).thenApply(found -> {
-                    if (found.size() < times.size()) {
-                        throw new RetriableClientException(
-                                "no leader responded for " + (times.size() - found.size()) + " partitions", null);
-                    }
-                    return found.entrySet().stream()
-                            .collect(toMap(
-                                    Map.Entry::getKey, each -> each.getValue().offset()));
-                }));
+        return withRetries("looking up offsets", () -> offsets.findAll(times));
     }
 
     private <T> Uni<T> withRetries(String what, Supplier<CompletionStage<T>> operation) {

@@ -117,6 +117,15 @@ public final class Consumer {
         return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.committed(copy)));
     }
 
+    /**
+     * Looks up the offsets at which {@link ConsumerConfig#autoOffsetReset} would start these partitions. The result is empty for
+     * {@link OffsetReset#NONE}.
+     */
+    public Uni<Map<TopicPartition, Long>> resetOffsets(Set<TopicPartition> partitions) {
+        Set<TopicPartition> copy = Set.copyOf(partitions);
+        return Uni.createFrom().completionStage(() -> consumerLoop.call(() -> consumerLoop.resetOffsets(copy)));
+    }
+
     /** Returns the offset of the next record to deliver, for each assigned partition whose position is known. */
     public Uni<Map<TopicPartition, Long>> positions() {
         return Uni.createFrom()

@@ -178,10 +178,10 @@ public final class PartitionAppend {
         completion.accept(new AppendOutcome(error, message, -1, -1, logStartOffsetWith(error)));
     }
 
-    /** Kafka returns the log start offset with errors about the producer's state. */
+    /** Kafka returns the log start offset with errors about the producer's state, but not for a fenced transaction. */
     private long logStartOffsetWith(ErrorCode error) {
-        boolean aboutProducer =
-                error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode.INVALID_PRODUCER_EPOCH;
+        boolean aboutProducer = error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
+                || (error == ErrorCode.INVALID_PRODUCER_EPOCH && transaction == null);
         LogSnapshot log = aboutProducer ? partition.view().snapshot() : null;
         return log == null ? -1 : log.startOffset();
     }

@@ -153,6 +153,10 @@ public final class IncomingChannel {
                 commits,
                 handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
         ConsumerConfig settings = ClientConfigMapper.consumer(config, group).withAutoOffsetReset(reset);
+        if (positions != null) {
+            // The client's commits have no tag, so the next owner would take them for an operator's reset.
+            settings = settings.withCommitsResets(false);
+        }
         PartitionLeases leases = new PartitionLeases(
                 client.eventLoop(),
                 PartitionLeases.obstacle(config, configuredGroup(config).isPresent()),

@@ -115,9 +115,8 @@ public final class PositionHandler implements CommitHandler {
         channel.database
                 .inOwnTransaction(connection -> StoredPositions.read(connection, group, ids))
                 .chain(stored -> consumer.committed(ids)
-                        .chain(committed -> stored.isMirrored()
-                                ? reconcile(consumer, paused, stored, committed)
-                                : Uni.createFrom().item(committed)))
+                        .chain(committed -> firstOffsets(consumer, paused, stored, committed)
+                                .chain(first -> starts(consumer, paused, stored, committed, first))))
                 .emitOn(loop)
                 .subscribe()
                 .with(
@@ -152,7 +151,39 @@ public final class PositionHandler implements CommitHandler {
         var unused = Timers.SCHEDULER.schedule(retry, delay, TimeUnit.MILLISECONDS);
     }
 
-    /** Stores an operator's resets, and then commits the stored positions with the tag. */
+    /** Selects the start of each partition that has neither a position nor a committed offset. */
+    private static Uni<Map<TopicPartition, OffsetAndMetadata>> firstOffsets(
+            Consumer consumer,
+            List<PartitionClaims> paused,
+            StoredPositions stored,
+            Map<TopicPartition, OffsetAndMetadata> committed) {
+        Set<TopicPartition> fresh = paused.stream()
+                .filter(each -> each.rewindOffset == PartitionClaims.NO_OFFSET && !each.tracker.isRevoked())
+                .map(each -> each.id)
+                .filter(id -> !committed.containsKey(id) && !stored.offsets().containsKey(id))
+                .collect(Collectors.toSet());
+        return consumer.resetOffsets(fresh)
+                .map(offsets -> offsets.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> new OffsetAndMetadata(each.getValue(), -1, StoredPositions.TAG))));
+    }
+
+    /** Commits the first offsets before any record is delivered. Otherwise a restart with {@code latest} would skip records. */
+    private Uni<Map<TopicPartition, OffsetAndMetadata>> starts(
+            Consumer consumer,
+            List<PartitionClaims> paused,
+            StoredPositions stored,
+            Map<TopicPartition, OffsetAndMetadata> committed,
+            Map<TopicPartition, OffsetAndMetadata> first) {
+        Map<TopicPartition, OffsetAndMetadata> all = new HashMap<>(committed);
+        all.putAll(first);
+        return stored.isMirrored()
+                ? reconcile(consumer, paused, stored, all)
+                : commit(consumer, first).replaceWith(all);
+    }
+
+    /** Stores first offsets and an operator's resets, and then commits the stored positions with the tag. */
     private Uni<Map<TopicPartition, OffsetAndMetadata>> reconcile(
             Consumer consumer,
             List<PartitionClaims> paused,

@@ -115,6 +115,17 @@ class ExactlyOnceSqlTest {
                         """)).containsExactly("key-a a", "key-flaky flaky", "key-rollback rollback", "key-b b");
     }
 
+    /** The next owner of a partition would take an untagged offset for a reset, and repeat the records after it. */
+    @Test
+    void theFirstOffsetOfAPartitionIsCommittedWithTheTag() {
+        awaitCommitted("orders", 3, 0);
+
+        assertThat(Clients.get(admin.listConsumerGroupOffsets("orders").partitionsToOffsetAndMetadata())
+                        .get(new TopicPartition("orders", 3))
+                        .metadata())
+                .isEqualTo("rowlock-sql");
+    }
+
     @Test
     @LongTier
     void aRecordThatAZombieCommitsIsSkipped() throws SQLException {

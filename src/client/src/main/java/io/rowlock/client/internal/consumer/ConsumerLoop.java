@@ -47,6 +47,7 @@ public final class ConsumerLoop {
     private final FetchResponseHandler responses;
     private final Fetcher fetcher;
     private final PositionResolver positions;
+    private final RetryPolicy retries;
     private final ConsumerMembership membership;
     private final @Nullable GroupOffsets offsets;
     private final ConnectionTag groupTag = new ConnectionTag();
@@ -76,6 +77,7 @@ public final class ConsumerLoop {
         this.responses = new FetchResponseHandler(
                 config.autoOffsetReset(), client, cluster, loop, assignment, queue::add, this::wake, this::fail);
         this.fetcher = new Fetcher(config, client, cluster, loop, assignment, responses, this::wake);
+        this.retries = new RetryPolicy(client, loop);
         GroupConfig group = config.group();
         AssignmentReconciler reconciler =
                 new AssignmentReconciler(assignment, queue, listener, listenerTimeout(config), loop, this::wake);
@@ -97,7 +99,7 @@ public final class ConsumerLoop {
                         new OffsetCommitter(
                                 coordinator, membership, assignment, client, config.apiTimeout(), loop, groupTag),
                         committed,
-                        new RetryPolicy(client, loop),
+                        retries,
                         config.apiTimeout(),
                         config.commitsResets());
         OffsetLookup lookup = new OffsetLookup(client, cluster, config.isolationLevel());
@@ -208,6 +210,13 @@ public final class ConsumerLoop {
 
     public CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
         return offsets == null ? CompletableFuture.failedFuture(noGroup()) : offsets.committed(partitions);
+    }
+
+    public CompletionStage<Map<TopicPartition, Long>> resetOffsets(Set<TopicPartition> partitions) {
+        return retries.retryWithin(
+                config.apiTimeout(),
+                "looking up offsets",
+                () -> positions.resetOffsets(partitions, config.autoOffsetReset()));
     }
 
     /** Thread-safe. */

@@ -3,6 +3,7 @@ package io.rowlock.client.internal.consumer;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.OffsetReset;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ApiAccess;
@@ -13,6 +14,7 @@ import io.rowlock.ports.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,16 @@ final class PositionResolver {
         if (!committed.isEmpty()) {
             resolveCommitted(committed);
         }
+    }
+
+    /** Returns the offsets that {@code reset} selects, without moving any position. */
+    CompletionStage<Map<TopicPartition, Long>> resetOffsets(Set<TopicPartition> partitions, OffsetReset reset) {
+        Map<TopicPartition, Long> timestamps = new HashMap<>();
+        if (reset != OffsetReset.NONE) {
+            partitions.forEach(id ->
+                    timestamps.put(id, reset == OffsetReset.EARLIEST ? OffsetLookup.EARLIEST : OffsetLookup.LATEST));
+        }
+        return lookup.findAll(timestamps);
     }
 
     private void resolveByTimestamp(Map<AssignedPartition, StartOffset> starts) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up offsets by timestamp with ListOffsets requests. Confined to the client's event loop. */
@@ -179,5 +180,18 @@ public final class OffsetLookup {
             }
         }
         found.complete(positions);
+    }
+
+    /** Like {@link #find}, but fails with a retriable error unless every partition has a result. */
+    public CompletionStage<Map<TopicPartition, Long>> findAll(Map<TopicPartition, Long> timestamps) {
+        return find(timestamps).thenApply(found -> {
+            if (found.size() < timestamps.size()) {
+                throw new RetriableClientException(
+                        "no leader responded for " + (timestamps.size() - found.size()) + " partitions", null);
+            }
+            return found.entrySet().stream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, each -> each.getValue().offset()));
+        });
     }
 }

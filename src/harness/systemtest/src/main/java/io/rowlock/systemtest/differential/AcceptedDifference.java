@@ -71,12 +71,6 @@ public enum AcceptedDifference {
                     && d.path().endsWith("log_append_time_ms")
                     && d.kafka().matches("\\d+")
                     && d.rowlock().equals("-1")),
-    LOG_START_OF_REJECTED(
-            "Produce returns the log start offset also for a transactional batch with an outdated epoch",
-            "Kafka returns -1, and the real offset for other rejected batches; clients read it only after `UNKNOWN_PRODUCER_ID`",
-            d -> d.api().equals("Produce")
-                    && d.path().endsWith("log_start_offset")
-                    && d.kafka().equals("-1")),
     FIRST_OFFSET_PENDING(
             "OffsetFetch for all topics with `RequireStable` returns `UNSTABLE_OFFSET_COMMIT` for a partition whose first offset is pending",
             "Kafka omits the partition, although its transaction may be about to commit",
